@@ -40,8 +40,17 @@ export async function retire(going: Retirement): Promise<Outcome<readonly Diagno
   const memberId = memberIdOf(snapshot.value, node.nodeName);
   const asked = await askAgents(client, node.nodeName, { do: "retire", machineId: node.vmId, memberId, at }, { signal });
   if (!asked.ok) return asked;
-  const others = Object.entries(factsOf(snapshot.value).etcd).filter(([name, state]) => name !== node.nodeName && state === "answers");
-  return answered(going, at, others.length === 0, snapshot.value);
+  return answered(going, at, isAlone(snapshot.value, node), snapshot.value);
+}
+
+/**
+ * By who the members are, never by who answers: on starved machines all reports grow old together, and who is taken for the only
+ * one goes without anybody's word.
+ */
+function isAlone(snapshot: Snapshot, { nodeName, members }: NodeInput): boolean {
+  const voters = Object.entries(factsOf(snapshot).etcd).flatMap(([name, state]) => (state === "learner" ? [] : [name]));
+  const known = voters.length > 0 ? voters : members;
+  return known.length === 1 && known[0] === nodeName;
 }
 
 /** Whether a majority would be missed with this one; an API that does not answer is no word that it would not. */
