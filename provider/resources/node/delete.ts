@@ -59,18 +59,18 @@ export async function deleteNode({ prior, private: data }: DeleteRequest, contex
   return take(going, prior);
 }
 
-/** As often as the gate shuts again behind who has passed it, until its time is over. */
-async function take(going: Going, prior: ObjectValue, setbacks = 0): Promise<StateResponse> {
+/** As often as the gate shuts again behind who has passed it, until its time is over. `soFar`: what earlier tries have done. */
+async function take(going: Going, prior: ObjectValue, setbacks = 0, soFar = untouched(going.node)): Promise<StateResponse> {
   const { node, marks } = going;
   const passed = await gate(going);
-  if (!passed.ok) return { state: prior, diagnostics: [refused(node, passed.failure)] };
+  if (!passed.ok) return { state: prior, diagnostics: [refused(node, passed.failure, soFar)] };
   if (passed.value === "nothing to do") return { state: null };
   if (passed.value === "unseen") return { state: null, diagnostics: [unforgotten(node)] };
 
   const saved = marks.how === "replace" ? await snapshotFirst(going, marks.version ?? null) : ok([]);
   if (!saved.ok) {
     // of a dead one nothing has been begun
-    const back = passed.value === "gone" ? `Nothing of ${node.nodeName} was changed.` : backInService(node, await undo(going));
+    const back = passed.value === "gone" ? soFar : backInService(node, await undo(going));
     return { state: prior, diagnostics: [noSnapshot(node, wordFailure(saved.failure), back)] };
   }
   const out = await takeOut(going, passed.value);
@@ -78,15 +78,16 @@ async function take(going: Going, prior: ObjectValue, setbacks = 0): Promise<Sta
   if (out.ok) {
     const back = await undo(going);
     if (!back.ok) return { state: prior, diagnostics: [notEmptied(node, back.failure, backInService(node, back))] };
-    if (Date.now() > going.deadline) return { state: prior, diagnostics: [refused(node, { kind: "timeout", message: stayed(node) })] };
+    if (Date.now() > going.deadline)
+      return { state: prior, diagnostics: [refused(node, { kind: "timeout", message: stayed(node) }, putBack(node))] };
     going.log(`${node.nodeName} is back in service: another member of etcd is silent, or nobody has said that it is not`);
-    return take(going, prior);
+    return take(going, prior, setbacks, putBack(node));
   }
   // After a birth that failed the control planes go at the same moment as the workers. What that silence means is the gate's to say.
   if (node.role === "worker" && passed.value === "gone" && isTransient(out.failure) && setbacks < mostSetbacks) {
     going.log(`${node.nodeName} is not forgotten yet: ${wordFailure(out.failure)}`);
     await sleep(1_000, going.signal);
-    return take(going, prior, setbacks + 1);
+    return take(going, prior, setbacks + 1, halfForgotten(node));
   }
   return { state: prior, diagnostics: [notEmptied(node, out.failure, backInService(node, await undo(going)))] };
 }
@@ -297,10 +298,15 @@ const unforgotten = (node: NodeInput): Diagnostic =>
 const stayed = ({ nodeName }: NodeInput): string =>
   `${nodeName} did not take itself out of service, and no control plane has reported since that the other members of etcd answer`;
 
-const refused = (node: NodeInput, failure: Failure): Diagnostic =>
+const untouched = ({ nodeName }: NodeInput): string => `Nothing of ${nodeName} was changed.`;
+const putBack = ({ nodeName }: NodeInput): string => `${nodeName} was drained and is back in service; its machine was not touched.`;
+const halfForgotten = ({ nodeName }: NodeInput): string =>
+  `The machine of ${nodeName} was not touched; its Node may be marked as leaving, or deleted already.`;
+
+const refused = (node: NodeInput, failure: Failure, soFar: string): Diagnostic =>
   error(
     `${node.nodeName} was not taken down`,
-    `${capital(wordFailure(failure))}. Nothing of ${node.nodeName} was changed. Mend what is named and apply again. ` +
+    `${capital(wordFailure(failure))}. ${soFar} Mend what is named and apply again. ` +
       `If this plan also changes something that the machines share (network, balancer), apply that alone first: terraform apply -target=ADDRESS. ` +
       `If the node is lost for good, ${lostVariable}=${node.nodeName} in the environment lets it go in this one run, without a drain.`,
   );

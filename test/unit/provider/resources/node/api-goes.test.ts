@@ -91,3 +91,10 @@ it("an API that reads and never writes is an error within seconds", async () => 
   expect(ended).toMatchObject({ gone: false, words: expect.stringContaining(noEtcd.message) });
   expect(seconds).toBeLessThan(15);
 });
+
+it.each([
+  [0, /Nothing of \S+ was changed/],
+  [4, /was not touched; its Node may be marked as leaving, or deleted already/],
+])("a refusal after %i requests says what has been done", async (last, words) => {
+  expect((await destroy("worker", { complete: true }, (request) => request >= last && noEtcd)).words).toMatch(words);
+});
