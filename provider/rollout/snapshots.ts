@@ -19,6 +19,19 @@ export function snapshotConcerns(nodes: Readonly<Record<string, Pick<NodeFacts, 
   return [...own, ...uploadConcern(all, now)].map((line) => line.replace(/\.$/, ""));
 }
 
+/** Age and result of the youngest good one on any disk: how far back a restore from there would go. */
+export function lastGoodSnapshot(nodes: Readonly<Record<string, Pick<NodeFacts, "snapshots">>>, now: number): string {
+  const [youngest] = Object.entries(nodes)
+    .flatMap(([node, { snapshots }]) => (snapshots?.last && !isAhead(snapshots.last.at, now) ? [{ node, ...snapshots.last }] : []))
+    .sort((a, b) => b.at - a.at || (a.node < b.node ? -1 : 1));
+  if (youngest === undefined) return "No control plane reports a good one of known age";
+  const { at, name, node, keys, revision } = youngest;
+  const seconds = Math.max(0, (now - at) / 1000);
+  const unit = [3600, 60].find((size) => seconds >= 2 * size) ?? 1;
+  const age = shortestWords(Math.floor(seconds / unit) * unit);
+  return `The last good one is ${age} old: ${name} on ${node}, verified, ${keys} keys at revision ${revision}`;
+}
+
 const delayMs = ({ scheduleSeconds }: SnapshotsFacts): number => Math.max(missed * scheduleSeconds * 1000, shortestDelayMs);
 const turns = ({ scheduleSeconds }: SnapshotsFacts): string => `one is due every ${shortestWords(scheduleSeconds)}`;
 

@@ -34,7 +34,7 @@ async function said(): Promise<Said> {
   return JSON.parse(got.stdout) as Said;
 }
 const tool = (...words: readonly string[]) => project.tool(words);
-const plan = () => project.terraform(["plan", "-detailed-exitcode", "-no-color", "-input=false"]);
+const plan = (env = {}) => project.terraform(["plan", "-detailed-exitcode", "-no-color", "-input=false"], { env });
 const onMachine = async (script: string): Promise<string> => {
   const done = await run("docker", ["exec", node, "/bin/sh", "-c", script]);
   return done.stdout + done.stderr;
@@ -61,6 +61,9 @@ describe.skipIf(missing)("backups", () => {
     const empty = await plan();
     expect(empty.code, empty.stdout + empty.stderr).toBe(0);
     expect(empty.stdout + empty.stderr).not.toContain("Snapshots of cluster");
+    const asked = await plan({ HONEST_PAAS_SHOW_SNAPSHOTS: "1" });
+    expect(asked.code).toBe(0);
+    expect(asked.stdout.replace(/\s+/g, " ")).toMatch(/The last good one is \d+[sm] old: \S+ on \S+, verified, \d+ keys/);
   }, 120_000);
 
   it("go to a target that is given later, which changes the barrier alone and shows no key", async () => {

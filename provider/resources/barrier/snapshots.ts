@@ -1,16 +1,23 @@
-// What a plan says when a cluster's snapshots are not what they should be.
+// What a plan says of a cluster's snapshots.
 import { type Diagnostic, warning } from "../../framework/diagnostic.js";
 import type { NodeFacts } from "../../rollout/facts.js";
-import { snapshotConcerns } from "../../rollout/snapshots.js";
+import { lastGoodSnapshot, snapshotConcerns } from "../../rollout/snapshots.js";
+
+/** A provider has no words in a plan but warnings, and one that is always there teaches people to skip them: good news on request. */
+const showVariable = "HONEST_PAAS_SHOW_SNAPSHOTS";
 
 /** One warning for the whole cluster, or none. */
 export function snapshotWarnings(cluster: string, nodes: Readonly<Record<string, NodeFacts>>, now: number): readonly Diagnostic[] {
   const lines = snapshotConcerns(nodes, now);
-  if (lines.length === 0) return [];
+  const last = lastGoodSnapshot(nodes, now);
+  if (lines.length === 0)
+    return process.env[showVariable] === "1"
+      ? [warning(`Snapshots of cluster ${cluster}`, `${last}. Said because ${showVariable}=1.`)]
+      : [];
   return [
     warning(
       `Snapshots of cluster ${cluster} need attention`,
-      `${lines.join(". ")}. What is not in a snapshot cannot be restored. honest-paas snapshot list shows what there is; docs/guides/backup.md says what to do.`,
+      `${lines.join(". ")}. ${last}. What is not in a snapshot cannot be restored. honest-paas snapshot list shows what there is; docs/guides/backup.md says what to do.`,
     ),
   ];
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, vi } from "vitest";
 import { snapshotWarnings } from "../../../../../provider/resources/barrier/snapshots.js";
 import type { NodeFacts, SnapshotsFacts } from "../../../../../provider/rollout/facts.js";
 import { nodeFacts } from "../../../../support/facts.js";
@@ -75,6 +75,25 @@ describe("the warning about snapshots", () => {
     const [first, ...others] = snapshotWarnings("demo", { b: node({ problem: "y." }), a: node({ problem: "x" }) }, now);
     expect(others).toEqual([]);
     expect(first?.summary).toBe("Snapshots of cluster demo need attention");
-    expect(first?.detail).toMatch(/^a: x\. b: y\. What is not .*docs\/guides\/backup\.md/);
+    expect(first?.detail).toMatch(/^a: x\. b: y\. The last good one .* What is not .*docs\/guides\/backup\.md/);
+  });
+});
+
+describe("the last good snapshot at plan", () => {
+  afterEach(() => void vi.unstubAllEnvs());
+
+  it("is named beside a failure: that is how far back a restore would go", () => {
+    expect(words({ a: node({ last: last(7), problem: "take: no room" }) })).toContain("The last good one is 7h old: n on a");
+  });
+
+  it.each<[string, Record<string, NodeFacts>, string]>([
+    ["the youngest", { a: node(), b: node({ last: last(0.5) }) }, "The last good one is 30m old: n on b, verified, 3 keys at revision 2."],
+    ["seconds", { a: node({ last: last(0.01) }) }, "is 36s old"],
+    ["a clock that is ahead by little", { a: node({ last: last(-0.01) }) }, "is 0s old"],
+    ["not one of a wrong clock", { a: node({ last: last(-1) }), b: node({ last: last(3) }) }, "is 3h old: n on b"],
+    ["none", { a: node({ last: null, scheduleSeconds: 0 }), w: nodeFacts() }, "No control plane reports a good one of known age."],
+  ])("is named on request: %s", (_, nodes, wanted) => {
+    vi.stubEnv("HONEST_PAAS_SHOW_SNAPSHOTS", "1");
+    expect(words(nodes)).toContain(wanted);
   });
 });
