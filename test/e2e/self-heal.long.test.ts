@@ -1,6 +1,7 @@
 // Machines that mend themselves: each part of a machine is stopped or frozen, etcd is filled to its quota, on a cluster of
 // three control planes and a worker with a client at work. With self_heal false the same is only said.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { startWriter } from "../support/api-writer.js";
 import { controlPlaneCluster, etcdctl, journal, on } from "../support/control-plane-cluster.js";
 import { eventually, leftovers, run } from "../support/demo-project.js";
 import { atOnce, breakages, fillEtcd, healthOf, mended, runs, turnsOf } from "../support/self-heal.js";
@@ -66,6 +67,23 @@ describe("with self_heal", () => {
     );
     await cluster.whole(everyone, 1);
   }, 900_000);
+
+  it("etcd's leader loses its power: the API is away for an election, and the machine comes back by itself", async () => {
+    const leader = await eventually("a leader", 30, async () => {
+      for (const machine of everyone.map(cluster.machine))
+        if (/^etcd_server_is_leader 1$/m.test(await on(machine, "curl", "-sf", "http://127.0.0.1:2381/metrics"))) return machine;
+      return undefined;
+    });
+    const writer = startWriter(await cluster.client(), "election");
+    const killed = await run("docker", ["kill", leader]);
+    await new Promise((wake) => setTimeout(wake, 20_000));
+    const { longestGapMs, lost } = await writer.stop();
+    expect([killed.code, (await run("docker", ["start", leader])).code]).toEqual([0, 0]);
+    await cluster.whole(everyone, 1);
+    expect(lost).toEqual([]);
+    // a request that went to the dead leader, and the second try, each wait out the client's three seconds
+    expect(longestGapMs).toBeLessThan(8_000);
+  });
 
   it("a machine in maintenance is left alone", async () => {
     const node = cluster.machine("c");

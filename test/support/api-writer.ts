@@ -16,6 +16,8 @@ export interface Written {
   /** Of the failures those that failed again when tried again at once, as a client does that retries once. */
   readonly failedTwice: number;
   readonly longestGapMs: number;
+  /** When that gap began, RFC 3339: where to look in the logs of balancer, machines and this computer. */
+  readonly longestGapFrom: string;
   readonly lost: readonly Lost[];
   /** What the failures said, each once. */
   readonly reasons: readonly string[];
@@ -40,6 +42,12 @@ export function startWriter(client: Pick<KubeClient, "get" | "create" | "replace
   let [writes, failures, failedTwice, longestGapMs, going] = [0, 0, 0, 0, true];
   let [next, confirmed] = [0, -1];
   let good = Date.now();
+  let gapFrom = good;
+  const endGap = (): void => {
+    const now = Date.now();
+    if (now - good > longestGapMs) [longestGapMs, gapFrom] = [now - good, good];
+    good = now;
+  };
 
   const look = async (): Promise<Outcome<KubeObject | undefined>> => {
     const read = await client.get(key, call);
@@ -78,8 +86,7 @@ export function startWriter(client: Pick<KubeClient, "get" | "create" | "replace
       }
       if (done.ok) {
         writes += 1;
-        longestGapMs = Math.max(longestGapMs, Date.now() - good);
-        good = Date.now();
+        endGap();
       }
       await nap(Math.max(0, everyMs - (Date.now() - begun)));
     }
@@ -89,14 +96,14 @@ export function startWriter(client: Pick<KubeClient, "get" | "create" | "replace
     async stop() {
       going = false;
       await loop;
-      longestGapMs = Math.max(longestGapMs, Date.now() - good);
+      endGap();
       let last = await look();
       for (let tries = 0; !last.ok && tries < 10; tries += 1) {
         await nap(10 * everyMs);
         last = await look();
       }
       if (!last.ok && confirmed >= 0) lost.push({ confirmed, found: last.failure.message });
-      return { writes, failures, failedTwice, longestGapMs, lost, reasons: [...reasons] };
+      return { writes, failures, failedTwice, longestGapMs, longestGapFrom: new Date(gapFrom).toISOString(), lost, reasons: [...reasons] };
     },
   };
 }
