@@ -76,8 +76,8 @@ export function turnsIn(node: string, lines: readonly string[]): readonly Turn[]
   for (const line of lines) {
     const at = 1000 * Number(line.split(" ")[0]);
     if (line.includes("this machine goes on alone")) alone = true;
-    if (line.includes(`${node}: Healing: `) && !alone) from ??= at;
-    if (line.includes(`${node}: Healed: `)) {
+    if (line.includes("]: Healing: ") && !alone) from ??= at;
+    if (line.includes("]: Healed: ")) {
       if (from !== null) turns.push({ node, from, to: at });
       [from, alone] = [null, false];
     }

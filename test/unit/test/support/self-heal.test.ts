@@ -8,7 +8,7 @@ const journal = (node: string, ...rows: readonly (readonly [at: number, words: s
   );
 
 describe("turns to mend, by the journals of the agents", () => {
-  const a = journal("a", [10, "a: Healing: kubelet was stopped"], [20, "a: Healing: again"], [30, "a: Healed: kubelet works again"]);
+  const a = journal("a", [10, "Healing: kubelet was stopped"], [20, "Healing: again"], [30, "Healed: kubelet works again"]);
 
   it("last from the first try until the part works", () => {
     expect(a).toEqual([{ node: "a", from: 10_250, to: 30_250 }]);
@@ -16,8 +16,8 @@ describe("turns to mend, by the journals of the agents", () => {
 
   it("are at once when one begins before the other ends", () => {
     const [early, late] = [
-      journal("b", [29, "b: Healing: etcd was stopped"], [40, "b: Healed: etcd works again"]),
-      journal("b", [31, "b: Healing: etcd was stopped"], [40, "b: Healed: etcd works again"]),
+      journal("b", [29, "Healing: etcd was stopped"], [40, "Healed: etcd works again"]),
+      journal("b", [31, "Healing: etcd was stopped"], [40, "Healed: etcd works again"]),
     ];
     expect(atOnce([...a, ...early])).toHaveLength(1);
     expect(atOnce([...a, ...late])).toEqual([]);
@@ -25,6 +25,6 @@ describe("turns to mend, by the journals of the agents", () => {
 
   it("are none of a machine that heard no API and went on alone", () => {
     const alone = [12, "the turn to mend cannot be had (refused); this machine goes on alone"] as const;
-    expect(journal("c", alone, [12, "c: Healing: etcd was stopped"], [15, "c: Healed: etcd works again"])).toEqual([]);
+    expect(journal("c", alone, [12, "Healing: etcd was stopped"], [15, "Healed: etcd works again"])).toEqual([]);
   });
 });
