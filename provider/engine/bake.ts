@@ -1,5 +1,6 @@
 // Runs a container to its end and keeps its file system as an image: for what a build step without rights cannot do.
 import type { Readable } from "node:stream";
+import { removeContainer } from "./container-remove.js";
 import type { Core } from "./core.js";
 import { EngineError } from "./error.js";
 import { splitFrames } from "./frames.js";
@@ -25,7 +26,7 @@ export async function bakeImage(engine: Core, request: BakeRequest): Promise<voi
   const core = engine.withSignal(request.signal);
   const name = `honest-paas-bake-${request.tag.replace(/[^A-Za-z0-9.]+/g, "-")}`;
   const patient = (): Core => engine.withSignal(AbortSignal.timeout(60_000));
-  const remove = (): Promise<boolean> => patient().drop(`/containers/${name}`, { force: true, v: true });
+  const remove = (): Promise<void> => removeContainer(patient(), name);
   // Left by a killed run; its state is unknown, so it is begun anew.
   await remove();
   const grant = await findGrant(core, request.from, cluster);

@@ -3,6 +3,8 @@
 import { chooseAddress } from "./address.js";
 import { hasFile, putFiles, readMachineFile } from "./archive.js";
 import { candidatePorts, isPortTaken, portTaken } from "./balancer-port.js";
+import { isBeyondUse } from "./container-gone.js";
+import { removeContainer } from "./container-remove.js";
 import type { Core } from "./core.js";
 import { EngineError, hasStatus, refused } from "./error.js";
 import { execIn } from "./exec.js";
@@ -85,13 +87,13 @@ async function clearWay(core: Core, spec: BalancerSpec, container: string): Prom
       `A container of this name exists on ${core.host}, and ${ownerInWords(found.Config.Labels)}.`,
       `Remove it (docker rm -f ${container}) if nobody needs it, or use another cluster name.`,
     );
-  if (await hasFile(core, found.Id, claimFile))
+  if (!isBeyondUse(found.State.Status) && (await hasFile(core, found.Id, claimFile)))
     throw refused(
       `The balancer "${spec.name}" exists already`,
       `The container "${container}" of the cluster "${spec.cluster}" belongs to a Terraform state that is not this one.`,
       `Use another cluster name, destroy that cluster, or remove the balancer if its state is lost: docker rm -f ${container}`,
     );
-  await core.drop(`/containers/${found.Id}`, { force: true, v: true });
+  await removeContainer(core, found.Id);
 }
 
 async function runContainer(core: Core, spec: BalancerSpec, container: string, id: string, port: number): Promise<void> {
@@ -158,7 +160,7 @@ async function place(core: Core, spec: BalancerSpec, container: string, id: stri
     try {
       return await runContainer(core, spec, container, id, port);
     } catch (cause) {
-      await core.withSignal(AbortSignal.timeout(15_000)).drop(`/containers/${container}`, { force: true, v: true });
+      await removeContainer(core.withSignal(AbortSignal.timeout(15_000)), container);
       if (hasStatus(cause, 404) && /no such image/i.test(cause.detail))
         throw refused(
           `The image "${spec.image}" is not in the engine`,
@@ -199,7 +201,7 @@ const find = async (core: Core, cluster: string, id: string): Promise<Inspected 
 
 export async function readBalancer(core: Core, cluster: string, id: string): Promise<Balancer | null> {
   const found = await find(core, cluster, id);
-  if (!found || found.State.Status === "removing" || found.State.Status === "dead") return null;
+  if (!found || isBeyondUse(found.State.Status)) return null;
   const [binding] = Object.values(found.HostConfig.PortBindings ?? {})[0] ?? [];
   const config = await readMachineFile(core, found.Id, configFile);
   const listener = parseHaproxy(config ?? "");
@@ -254,7 +256,7 @@ export async function updateBalancer(core: Core, spec: BalancerSpec, id: string)
   const now = await mustRead(core, spec.cluster, id);
   const port = spec.publishedPort ?? now.publishedPort;
   if (now.image !== spec.image || now.publishedPort !== port || now.publishedAddress !== spec.publishedAddress || now.port !== spec.port) {
-    await core.drop(`/containers/${now.container}`, { force: true, v: true });
+    await removeContainer(core, now.container);
     await place(core, { ...spec, publishedPort: port }, now.container, id);
     return mustRead(core, spec.cluster, id);
   }
@@ -280,5 +282,5 @@ export async function deleteBalancer(core: Core, cluster: string, name: string, 
   // Its network first, for which it must stand still: cut off in between, the container is what the next run finds.
   if (found) await (await core.call(`/containers/${found.Id}/stop`, { method: "POST", query: { t: 1 } })).bytes();
   await dropEdge(core, cluster, found ? found.Name.replace("/", "") : containerNameOf(cluster, name));
-  if (found) await core.drop(`/containers/${found.Id}`, { force: true, v: true });
+  if (found) await removeContainer(core, found.Id);
 }

@@ -4,25 +4,22 @@
 import type { Core } from "./core.js";
 import { EngineError, hasStatus } from "./error.js";
 
-/** Waits until the engine does not know it any more; false when it still does after the time. @default 10 s */
-export async function waitGone(core: Core, container: string, seconds = 10): Promise<boolean> {
-  for (const end = Date.now() + seconds * 1000; ; ) {
-    if ((await core.find(`/containers/${container}/json`)) === null) return true;
-    if (Date.now() > end) return false;
-    await new Promise((wake) => setTimeout(wake, 100));
-  }
-}
+/** The engine's word for a container's state; null when it does not know the container. */
+export const statusOf = async (core: Core, container: string): Promise<string | null> =>
+  (await core.find<{ readonly State: { readonly Status: string } }>(`/containers/${container}/json`))?.State.Status ?? null;
+
+/** It is being removed, or its removal has failed half-way ("dead"): it never runs again, and only a removal is of use to it. */
+export const isBeyondUse = (status: string): boolean => status === "removing" || status === "dead";
 
 /**
- * Whether the engine itself says that the container is gone or beyond use; one that is being removed is waited for. An engine
- * that does not answer throws.
+ * Whether the engine itself says that the container is gone or beyond use. An engine that does not answer throws.
+ * @param seconds for how long a removal under way is waited for. @default 10
  */
-export async function isGone(core: Core, container: string): Promise<boolean> {
-  const found = await core.find<{ readonly State: { readonly Status: string } }>(`/containers/${container}/json`);
-  if (found === null) return true;
-  if (found.State.Status !== "removing" && found.State.Status !== "dead") return false;
-  // one whose removal failed half-way stays in this state; nothing in it can be used either
-  await waitGone(core, container);
+export async function isGone(core: Core, container: string, seconds = 10): Promise<boolean> {
+  let status = await statusOf(core, container);
+  if (status !== null && !isBeyondUse(status)) return false;
+  for (const end = Date.now() + seconds * 1000; status === "removing" && Date.now() < end; status = await statusOf(core, container))
+    await new Promise((wake) => setTimeout(wake, 100));
   return true;
 }
 

@@ -11,7 +11,7 @@ export interface Core {
   json<T>(path: string, call?: Call): Promise<T>;
   /** null when the engine does not know the object. An engine that cannot be reached still throws. */
   find<T>(path: string, call?: Call): Promise<T | null>;
-  /** Deletes; false when it was gone already (or is being removed right now). */
+  /** Deletes; false when it was gone already. Containers need more: container-remove.ts. */
   drop(path: string, query?: Call["query"]): Promise<boolean>;
   /** One at a time per key among the calls of this process. */
   lock<T>(key: string, work: () => Promise<T>): Promise<T>;
@@ -87,8 +87,6 @@ export function createCore(address: EngineAddress): Core {
           return true;
         } catch (cause) {
           if (hasStatus(cause, 404)) return false;
-          // 409 "removal … is already in progress": somebody else does it; the caller wants it gone, so wait for that.
-          if (hasStatus(cause, 409) && (cause as EngineError).detail.includes("already in progress")) return false;
           throw cause;
         }
       },

@@ -1,6 +1,7 @@
 // Short-lived containers that do on the engine's host what the engine's API cannot: loop devices.
 import { randomBytes } from "node:crypto";
 import { whileThere } from "./container-gone.js";
+import { removeContainer } from "./container-remove.js";
 import type { Core } from "./core.js";
 import { EngineError } from "./error.js";
 import { splitFrames } from "./frames.js";
@@ -50,7 +51,7 @@ export async function sweepHelpers(core: Core, cluster: string): Promise<void> {
         ? !run.awaited.has(helper.Labels[nameLabel] ?? "")
         : // A process beside this one may be between two calls for its own. Whoever loses one all the same runs it again.
           seconds > (helper.State === "running" ? 120 : 2);
-    if (abandoned) await core.drop(`/containers/${helper.Id}`, { force: true, v: true });
+    if (abandoned) await removeContainer(core, helper.Id);
   }
 }
 
@@ -83,7 +84,7 @@ async function runOnce(core: Core, name: string, task: HelperTask): Promise<Help
     });
   } finally {
     // Also when the caller was stopped: its own signal would leave the helper behind.
-    await core.withSignal(AbortSignal.timeout(15_000)).drop(`/containers/${name}`, { force: true, v: true });
+    await removeContainer(core.withSignal(AbortSignal.timeout(15_000)), name);
   }
 }
 

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { chooseAddress } from "./address.js";
 import { hasFile, putFiles } from "./archive.js";
+import { isBeyondUse } from "./container-gone.js";
 import type { Core } from "./core.js";
 import { EngineError, hasStatus, refused } from "./error.js";
 import { digestOf, inputLabel, isOurs, type Labels, labelsOf, nameLabel, ownerInWords, zoneLabel } from "./labels.js";
@@ -47,11 +48,16 @@ const inputOf = (spec: MachineSpec): string =>
     spec.hostname,
   );
 
-/** What an interrupted create of this very machine has left, or null. Leftovers for other inputs are removed. */
+/** What an interrupted create of this very machine has left, or null. Leftovers for other inputs or of a failed removal are removed. */
 async function takeUp(core: Core, spec: MachineSpec, containerName: string): Promise<Inspected | null> {
   let found: Inspected | null = null;
   for (const row of await machinesNamed(core, spec.cluster, spec.name)) {
-    if (await hasFile(core, row.container, claimFile)) {
+    // before its state is asked for: a machine whose removal begins in between has lost its claim, and must not pass for ours
+    const claimed = await hasFile(core, row.container, claimFile);
+    const container = await core.find<Inspected>(`/containers/${row.container}/json`);
+    if (!container) continue;
+    const usable = !isBeyondUse(container.State.Status);
+    if (usable && claimed) {
       if (spec.address === null) continue;
       throw refused(
         `The machine "${spec.name}" exists already`,
@@ -59,9 +65,7 @@ async function takeUp(core: Core, spec: MachineSpec, containerName: string): Pro
         `Use another cluster name, destroy that cluster, or remove the machine if its state is lost: docker rm -f ${containerName}`,
       );
     }
-    const container = await core.find<Inspected>(`/containers/${row.container}/json`);
-    if (!container) continue;
-    if (found === null && row.input === inputOf(spec)) found = container;
+    if (usable && found === null && row.input === inputOf(spec)) found = container;
     else await dropMachine(core, spec.cluster, row.id, container);
   }
   return found;

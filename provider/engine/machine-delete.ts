@@ -1,5 +1,5 @@
 // Removes a machine: container, data volumes, its disks' devices. The disks stay.
-import { waitGone } from "./container-gone.js";
+import { removeContainer } from "./container-remove.js";
 import type { Core } from "./core.js";
 import { filterOf, idLabel } from "./labels.js";
 import { detachLoops } from "./loop.js";
@@ -9,9 +9,7 @@ import { type Inspected, inspectMachine, recordedDisks } from "./machine-find.js
 export async function dropMachine(core: Core, cluster: string, id: string, found: Inspected | null): Promise<void> {
   if (found) {
     const disks = await recordedDisks(core, found.Id);
-    await core.drop(`/containers/${found.Id}`, { force: true, v: true });
-    // the engine may answer while it is still at it
-    await waitGone(core, found.Id);
+    await removeContainer(core, found.Id);
     await detachLoops(
       core,
       cluster,

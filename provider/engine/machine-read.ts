@@ -1,5 +1,6 @@
 // A machine as the engine has it now.
 import { hasFile, putFiles } from "./archive.js";
+import { isBeyondUse } from "./container-gone.js";
 import type { Core } from "./core.js";
 import { hasStatus } from "./error.js";
 import { idLabel, nameLabel } from "./labels.js";
@@ -32,7 +33,7 @@ export async function toMachine(core: Core, found: Inspected): Promise<Machine> 
 /** null when it has vanished. Reading it for a state claims it: from then on it is not a leftover of a killed run. */
 export async function readMachine(core: Core, cluster: string, id: string): Promise<Machine | null> {
   const found = await inspectMachine(core, cluster, id);
-  if (!found || found.State.Status === "removing" || found.State.Status === "dead") return null;
+  if (!found || isBeyondUse(found.State.Status)) return null;
   try {
     if (!(await hasFile(core, found.Id, claimFile))) await putFiles(core, found.Id, [{ path: claimFile, content: "" }]);
   } catch (cause) {

@@ -1,4 +1,5 @@
 // What a cluster still has in an engine, and the removal of all of it: leak checks, and destroy without a usable state.
+import { removeContainer } from "./container-remove.js";
 import type { Core } from "./core.js";
 import { EngineError } from "./error.js";
 import { anyOwnImage } from "./image.js";
@@ -76,7 +77,7 @@ export async function listOwned(core: Core, cluster: string): Promise<readonly O
 export async function removeOwned(core: Core, cluster: string): Promise<readonly OwnedObject[]> {
   const found = await listOwned(core, cluster);
   const of = (type: OwnedObject["type"]): readonly OwnedObject[] => found.filter((o) => o.type === type);
-  await Promise.all(of("container").map((c) => core.drop(`/containers/${c.id}`, { force: true, v: true })));
+  await Promise.all(of("container").map((c) => removeContainer(core, c.id)));
   const image = await anyOwnImage(core);
   if (image)
     await detachLoops(

@@ -1,5 +1,6 @@
 // What the engine allows and how its host counts resources: decides the flags of a machine's container.
 import { randomBytes } from "node:crypto";
+import { removeContainer } from "./container-remove.js";
 import type { Core } from "./core.js";
 import { EngineError } from "./error.js";
 import { labelsOf } from "./labels.js";
@@ -80,7 +81,7 @@ export const findGrant = (core: Core, image: string, cluster: string): Promise<G
         if (!(cause instanceof EngineError) || cause.kind !== "answer" || cause.status === 404) throw cause;
         reasons.push(`${grant}: ${cause.detail}`);
       } finally {
-        await core.withSignal(AbortSignal.timeout(15_000)).drop(`/containers/${name}`, { force: true, v: true });
+        await removeContainer(core.withSignal(AbortSignal.timeout(15_000)), name);
       }
     }
     throw new EngineError("refused", {

@@ -1,5 +1,7 @@
 // Removes what nothing owns any more: data volumes of machines and devices of disks that were removed behind Terraform's
-// back, marks of objects that are gone, and helpers of runs that were killed.
+// back, containers whose removal failed half-way, marks of objects that are gone, and helpers of runs that were killed.
+import { isBeyondUse } from "./container-gone.js";
+import { removeContainer } from "./container-remove.js";
 import type { Core } from "./core.js";
 import { sweepHelpers } from "./helper-container.js";
 import { anyOwnImage } from "./image.js";
@@ -20,6 +22,14 @@ export async function sweepMachineData(core: Core, cluster: string, name?: strin
   const alive = new Set((await machinesOf(core, cluster)).map((m) => m.id));
   const found = await volumes(core, filterOf(cluster, "machine-data", name === undefined ? {} : { [nameLabel]: name }));
   for (const volume of found) if (!alive.has(volume.Labels?.[idLabel] ?? "")) await core.drop(`/volumes/${volume.Name}`);
+}
+
+/** A refresh has told their state that they are gone, so no delete comes for them. */
+async function sweepHalfRemoved(core: Core, cluster: string): Promise<void> {
+  const containers = await core.json<readonly { readonly Id: string; readonly State: string }[]>("/containers/json", {
+    query: { all: true, filters: filterOf(cluster) },
+  });
+  for (const { Id, State } of containers) if (isBeyondUse(State)) await removeContainer(core, Id);
 }
 
 interface Network {
@@ -62,6 +72,7 @@ async function sweepLoops(core: Core, cluster: string): Promise<void> {
 }
 
 export async function sweepCluster(core: Core, cluster: string): Promise<void> {
+  await sweepHalfRemoved(core, cluster);
   await sweepHelpers(core, cluster);
   await sweepLoops(core, cluster);
   await sweepMachineData(core, cluster);

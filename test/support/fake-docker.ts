@@ -59,6 +59,12 @@ function send(response: ServerResponse, answer: FakeAnswer): void {
 
 export const message = (status: number, text: string): FakeAnswer => ({ status, json: { message: text } });
 
+/** One answer after the other, the last for ever. */
+export function inTurn(...answers: readonly [FakeAnswer, ...FakeAnswer[]]): () => FakeAnswer {
+  let n = 0;
+  return () => answers[Math.min(n++, answers.length - 1)] ?? answers[0];
+}
+
 export async function fakeDocker(table: FakeTable): Promise<FakeDocker> {
   const dir = mkdtempSync(join(tmpdir(), "hp-fake-"));
   const socket = join(dir, "d.sock");

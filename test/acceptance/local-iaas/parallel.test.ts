@@ -1,6 +1,7 @@
 // Many at once, as Terraform does it: addresses, loop devices and disks never collide. On Debian 13, whose systemd and
 // cloud-init are the newer ones.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { removeContainer } from "../../../provider/engine/container-remove.js";
 import { createDisk, deleteDisk } from "../../../provider/engine/disk.js";
 import { labelsOf, nameLabel } from "../../../provider/engine/labels.js";
 import { createMachine, type MachineSpec } from "../../../provider/engine/machine-create.js";
@@ -74,8 +75,7 @@ describe.skipIf(reason !== null)(`many machines at once${reason ? ` (skipped: ${
       for (const { Id } of machines) await (await engine.call(`/containers/${Id}/start`, { method: "POST" })).bytes();
       let going = machines.length;
       const gone = machines.map(async ({ Id }) => {
-        await engine.drop(`/containers/${Id}`, { force: true, v: true });
-        going -= 1;
+        await removeContainer(engine, Id).finally(() => (going -= 1));
       });
       const look = async (): Promise<void> => {
         for (; going > 0; looks++) expect(await holderOf(engine, cluster, disk.id)).toBeNull();

@@ -1,18 +1,13 @@
 // Containers that go while they are looked at. The engine's answers are those of a real one during a removal.
 import { describe, expect, it } from "vitest";
 import { hasFile, putFiles, readMachineFile } from "../../../../provider/engine/archive.js";
-import { waitGone } from "../../../../provider/engine/container-gone.js";
+import { isGone } from "../../../../provider/engine/container-gone.js";
 import { machineConsole } from "../../../../provider/engine/logs.js";
-import { message } from "../../../support/fake-docker.js";
+import { inTurn, message } from "../../../support/fake-docker.js";
 import { fakeEngine } from "../../../support/fake-engine.js";
 
 const state = (Status: string) => ({ json: { State: { Status }, Config: { Tty: true } } });
 const gone = message(404, "No such container: c1");
-/** One answer after the other, the last for ever. */
-const inTurn = (...answers: readonly (typeof gone)[]) => {
-  let n = 0;
-  return () => answers[Math.min(n++, answers.length - 1)] ?? gone;
-};
 const torn = message(500, "error processing tar file: Error after fallback to chroot: no such file or directory: exit status 1");
 const nil = message(500, "RWLayer of container c1 is unexpectedly nil");
 
@@ -63,6 +58,12 @@ it("the console of one that goes meanwhile is empty", async () => {
 });
 
 it("waits no longer than it is told", async () => {
-  const { core } = await fakeEngine({ "GET /containers/c1/json": state("dead") });
-  expect(await waitGone(core, "c1", 0.2)).toBe(false);
+  const { core } = await fakeEngine({ "GET /containers/c1/json": state("removing") });
+  expect(await isGone(core, "c1", 0.2)).toBe(true);
+});
+
+it("does not wait for one that nobody removes", async () => {
+  const { fake, core } = await fakeEngine({ "GET /containers/c1/json": state("dead") });
+  expect(await isGone(core, "c1")).toBe(true);
+  expect(fake.calls()).toHaveLength(1);
 });

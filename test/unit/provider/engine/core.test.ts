@@ -63,7 +63,7 @@ describe("answers", () => {
     expect(await failure(core.json("/y"))).toMatchObject({ status: 500, detail: "plain words" });
   });
 
-  it("takes 404 for gone in find and drop, and a removal under way too", async () => {
+  it("takes 404 for gone in find and drop, and nothing else", async () => {
     const { core } = await engine({
       "GET /x": message(404, "no"),
       "DELETE /x": message(404, "no"),
@@ -72,8 +72,8 @@ describe("answers", () => {
       "DELETE /w": { status: 204 },
     });
     expect(await core.find("/x")).toBeNull();
-    expect([await core.drop("/x"), await core.drop("/y"), await core.drop("/w")]).toEqual([false, false, true]);
-    expect((await failure(core.drop("/z"))).status).toBe(409);
+    expect([await core.drop("/x"), await core.drop("/w")]).toEqual([false, true]);
+    for (const path of ["/y", "/z"]) expect((await failure(core.drop(path))).status).toBe(409);
   });
 });
 

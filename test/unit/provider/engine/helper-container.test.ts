@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runHelper, sweepHelpers } from "../../../../provider/engine/helper-container.js";
-import { type FakeTable, message } from "../../../support/fake-docker.js";
+import { type FakeTable, inTurn, message } from "../../../support/fake-docker.js";
 import { fakeEngine } from "../../../support/fake-engine.js";
 
 const engine = async (table: FakeTable) => {
@@ -17,18 +17,14 @@ const engine = async (table: FakeTable) => {
   return { fake, core, made: () => fake.calls().filter((call) => call === "POST /containers/create").length };
 };
 const task = { cluster: "demo", image: "img", script: "true" };
-const failsOnce = (answer: ReturnType<typeof message>, then: { status?: number; json?: unknown; bytes?: Uint8Array }) => {
-  let n = 0;
-  return () => (n++ === 0 ? answer : then);
-};
 
 describe("a helper that another process takes away", () => {
   it.each<[string, FakeTable]>([
-    ["before it starts", { "POST /containers/*/start": failsOnce(message(404, "No such container"), { status: 204 }) }],
-    ["as it starts", { "POST /containers/*/start": failsOnce(message(409, "container is marked for removal"), { status: 204 }) }],
+    ["before it starts", { "POST /containers/*/start": inTurn(message(404, "No such container"), { status: 204 }) }],
+    ["as it starts", { "POST /containers/*/start": inTurn(message(409, "container is marked for removal"), { status: 204 }) }],
     [
       "before it told its end",
-      { "GET /containers/*/logs": failsOnce(message(404, "gone"), { bytes: Buffer.from([1, 0, 0, 0, 0, 0, 0, 2, 111, 107]) }) },
+      { "GET /containers/*/logs": inTurn(message(404, "gone"), { bytes: Buffer.from([1, 0, 0, 0, 0, 0, 0, 2, 111, 107]) }) },
     ],
   ])("%s is run again", async (_, table) => {
     const { core, made } = await engine(table);
