@@ -138,6 +138,27 @@ describe("with self_heal", () => {
     expect([...shrunk].sort()).toEqual(everyone.map(cluster.machine));
     await cluster.whole(everyone, 1);
   });
+
+  it("a member of etcd that was added and never started is taken out after five minutes, by one agent, and no voter with it", async () => {
+    const a = cluster.machine("a");
+    // in the cluster's own network, and no machine's
+    const nobodys = (await on(a, "hostname", "-I")).replace(/\d+\s[\s\S]*/, "99");
+    await eventually("etcd takes a learner", 60, async () => {
+      const added = await etcdctl(a, "member", "add", "never", "--learner", `--peer-urls=https://${nobodys}:2380`);
+      if (added.code !== 0) throw new Error(added.stderr);
+      return true;
+    });
+    const begun = Date.now();
+    await eventually("it is taken out", 420, async () => ((await cluster.members()).some(({ learner }) => learner) ? undefined : true));
+    const took = Date.now() - begun;
+    console.log(`a learner that never started was taken out after ${(took / 1000).toFixed(0)} s`);
+    // a machine that is only slow must find its place kept
+    expect(took).toBeGreaterThan(295_000);
+    await cluster.whole(everyone, 1);
+    const events = (await Promise.all(everyone.map((letter) => cluster.events(cluster.machine(letter))))).flat();
+    const told = events.filter(({ reason }) => reason === "UnstartedMemberRemoved").map(({ message }) => message);
+    expect(told).toEqual([expect.stringContaining(`at ${nobodys} was added and never started`)]);
+  });
 });
 
 describe("without self_heal", () => {
