@@ -192,21 +192,25 @@ describe("doctor", () => {
     // what is allocated already bears some writes: the store has to grow
     const text = "x".repeat(900_000);
     const file = join(project.dir, "large.json");
+    // may stay empty: the cluster's own writes can end that member before the first of these, which its API server then refuses
+    const confirmed: string[] = [];
     for (let n = 0; n < 60; n += 1) {
-      writeFileSync(
-        file,
-        JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: `large-${n}`, namespace: "default" }, data: { text } }),
-      );
-      await project.kubectl(["create", "-f", file]);
+      const metadata = { name: `large-${n}`, namespace: "default", labels: { large: "yes" } };
+      writeFileSync(file, JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata, data: { text } }));
+      const created = await project.kubectl(["create", "-f", file]);
+      if (created.code === 0) confirmed.push(`configmap/${metadata.name}`);
+      else console.log(`${metadata.name}: ${created.stderr.trim()}`);
       const state = await run("docker", ["exec", machine, "systemctl", "is-active", "honest-etcd"]);
       if (state.stdout.trim() !== "active") break;
     }
     const found = await first("disk", "disk", 150);
     expect(found).toMatchObject({ sureness: "certain", text: expect.stringContaining(machine) });
     await inside(machine, `rm ${disk}/filler ${disk}/filler2; systemctl restart honest-etcd`);
-    const listed = await kubectl("get", "configmaps", "-n", "default", "-o", "name");
-    await kubectl("delete", "-n", "default", ...listed.stdout.split("\n").filter((line) => line.includes("/large-")));
     await well();
+    console.log(`${confirmed.length} writes were confirmed beside the full disk`);
+    const listed = await kubectl("get", "configmaps", "-n", "default", "-l", "large", "-o", "name");
+    expect(listed.stdout.split("\n")).toEqual(expect.arrayContaining(confirmed));
+    await kubectl("delete", "configmaps", "-n", "default", "-l", "large");
   }, 600_000);
 
   it("mirror: it is down for a new machine whose image lacks the version", async () => {
