@@ -1,16 +1,7 @@
 // X.509 version 3 certificates with EC P-256 keys and ECDSA-SHA256 signatures.
-import {
-  createHash,
-  createPrivateKey,
-  createPublicKey,
-  generateKeyPairSync,
-  type KeyObject,
-  randomBytes,
-  sign,
-  X509Certificate,
-} from "node:crypto";
+import { createHash, createPrivateKey, createPublicKey, type KeyObject, randomBytes, sign, X509Certificate } from "node:crypto";
 import { bits, context, integer, octets, oid, pem, sequence, set, time, utf8, yes } from "./der.js";
-import { privateKeyPem } from "./key.js";
+import { newKeyPair, privateKeyPem } from "./key.js";
 
 export interface Subject {
   readonly commonName: string;
@@ -82,7 +73,7 @@ function signed(content: Content, signer: KeyObject): string {
 const signedBy = (signer: KeyObject): Buffer => extension("551d23", false, sequence(context(0, false, keyId(createPublicKey(signer)))));
 
 export function issueCertificate({ subject, notBefore, notAfter, issuer }: CertificateRequest): Issued {
-  const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  const { publicKey, privateKey } = newKeyPair();
   const signer = issuer ? createPrivateKey(issuer.key) : privateKey;
   const extensions =
     issuer === undefined

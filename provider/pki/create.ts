@@ -1,7 +1,7 @@
 // Everything that a cluster trusts, made once.
-import { generateKeyPairSync, randomBytes, randomUUID } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { type Issued, issueCertificate } from "./certificate.js";
-import { privateKeyPem } from "./key.js";
+import { newKeyPair, privateKeyPem } from "./key.js";
 
 export interface Pki {
   readonly uid: string;
@@ -34,7 +34,7 @@ export function createAuthorities(cluster: string, caHours: number, generation: 
 }
 
 export function createPki(cluster: string, caHours: number, generation = 0, now = new Date()): Pki {
-  const sa = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  const sa = newKeyPair();
   return {
     uid: randomUUID(),
     ...createAuthorities(cluster, caHours, generation, now),
