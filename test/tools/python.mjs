@@ -11,6 +11,7 @@ const cache = process.env.HONEST_PAAS_CACHE || join(process.env.XDG_CACHE_HOME |
 const separate = {
   completed_moto: ["moto==5.2.7", "flask==3.1.3", "flask-cors==6.0.5"],
   aws_clients: ["awscli==1.45.11", "boto3==1.43.11"],
+  schemathesis: ["schemathesis==4.32.5"],
 };
 const packages = separate[process.argv[2]] ?? ["pytest==8.4.2", "ruff==0.14.8", "mypy==1.18.2", "PyYAML==6.0.3"];
 const venv = join(cache, "python", packages.join("_"));
