@@ -9,6 +9,10 @@ export const componentImages = {
   "sample-device-plugin": "registry.k8s.io/e2e-test-images/sample-device-plugin:1.8.0",
   velero: "docker.io/velero/velero:v1.18.3",
   "velero-plugin-for-aws": "docker.io/velero/velero-plugin-for-aws:v1.14.3",
+  python: "docker.io/library/python:3.11-slim-bookworm",
+  etcd: "gcr.io/etcd-development/etcd:v3.6.16",
+  "konnectivity-server": "registry.k8s.io/kas-network-proxy/proxy-server:v0.36.0",
+  "konnectivity-agent": "registry.k8s.io/kas-network-proxy/proxy-agent:v0.36.0",
 } as const;
 
 export type ComponentName = keyof typeof componentImages;

@@ -66,6 +66,15 @@ export function kubernetesBuild(version: string): GoBuild {
   };
 }
 
+export const etcdPrograms = ["etcd", "etcdctl", "etcdutl"] as const;
+
+/** `version`: without the leading v. */
+export const etcdBuild = (name: (typeof etcdPrograms)[number], version: string): GoBuild => ({
+  module: `go.etcd.io/etcd/${name === "etcd" ? "server" : name}/v3`,
+  version: `v${version}`,
+  packages: [{ path: "", name }],
+});
+
 const cniPlugins = [
   "plugins/main/bridge",
   "plugins/main/loopback",
@@ -89,25 +98,20 @@ export function artefactsOf(c: Components, arch: Architecture): readonly Artefac
   const runc = `${github}/opencontainers/runc/releases/download/v${c.runc}`;
   const cni = `${github}/containernetworking/plugins/releases/download/v${c.cni}/cni-plugins-linux-${arch}-v${c.cni}.tgz`;
   const crictl = `${github}/kubernetes-sigs/cri-tools/releases/download/v${c.crictl}/crictl-v${c.crictl}-linux-${arch}.tar.gz`;
-  const etcdModule = (path: string, name: string): GoBuild => ({
-    module: `go.etcd.io/etcd/${path}/v3`,
-    version: `v${c.etcd}`,
-    packages: [{ path: "", name }],
-  });
   const etcdFile = `${etcd}/etcd-v${c.etcd}-linux-${arch}.tar.gz`;
   return [
     ...kubernetesBinaries.map((name): Artefact => {
       const path = `dl.k8s.io/v${c.kubernetes}/bin/linux/${arch}/${name}`;
       return { path, form: "binary", prefix: "", binaries: [name], checksum: `${path}.sha256`, build: kubernetes };
     }),
-    ...(["server", "etcdctl", "etcdutl"] as const).map(
-      (part): Artefact => ({
+    ...etcdPrograms.map(
+      (name): Artefact => ({
         path: etcdFile,
         form: "tar.gz",
         prefix: `etcd-v${c.etcd}-linux-${arch}/`,
-        binaries: [part === "server" ? "etcd" : part],
+        binaries: [name],
         checksum: `${etcd}/SHA256SUMS`,
-        build: etcdModule(part, part === "server" ? "etcd" : part),
+        build: etcdBuild(name, c.etcd),
       }),
     ),
     {

@@ -2,17 +2,25 @@
 // so that the same manifests run either image.
 
 import { componentImages } from "../../constructs/spec/component-images.js";
-import type { GoBuild } from "./artefact.js";
+import { etcdBuild, etcdPrograms, type GoBuild } from "./artefact.js";
 import type { ImageConfig } from "./oci.js";
 import { splitReference } from "./tags.js";
 import { veleroAwsBuild, veleroBuild } from "./velero-builds.js";
 
 export interface ComponentRecipe {
   readonly reference: string;
-  /** The programs and their paths in the image. Of a Go build with several packages, the path's file name selects one; `npm` is a release of Node.js. */
-  readonly programs: readonly { readonly build: GoBuild | { readonly npm: string }; readonly at: string }[];
+  readonly programs: readonly {
+    /** `npm` is a release of Node.js. */
+    readonly build: GoBuild | { readonly npm: string };
+    /** Selects one package of a Go build that has several. Default: the file name of `at`. */
+    readonly name?: string;
+    /** The path in the image. */
+    readonly at: string;
+  }[];
   /** Whether the base is Debian, with a shell, mount, mkfs.ext4 and CA certificates. Otherwise it is empty. */
   readonly debian: boolean;
+  /** The Debian packages of that base. Default: those of the kube-proxy image, whose layer nodes already have. */
+  readonly packages?: readonly string[];
   readonly config: ImageConfig;
 }
 
@@ -32,6 +40,20 @@ function goImage(
 }
 
 const images = componentImages;
+
+const konnectivityBuild: GoBuild = {
+  module: "sigs.k8s.io/apiserver-network-proxy",
+  version: tagOf(images["konnectivity-server"]),
+  packages: ["server", "agent"].map((name) => ({ path: `cmd/${name}`, name })),
+  alignedWith: "v1.36.3",
+};
+
+const konnectivity = (name: "server" | "agent"): ComponentRecipe => ({
+  reference: images[`konnectivity-${name}`],
+  programs: [{ build: konnectivityBuild, name, at: `/proxy-${name}` }],
+  debian: false,
+  config: { entrypoint: [`/proxy-${name}`] },
+});
 
 const recipes: readonly ComponentRecipe[] = [
   {
@@ -66,6 +88,16 @@ const recipes: readonly ComponentRecipe[] = [
     debian: false,
     config: { entrypoint: ["/bin/cp-plugin", "/plugins/velero-plugin-for-aws", "/target/velero-plugin-for-aws"], user: "65532:65532" },
   },
+  // Upstream's interpreter is in /usr/local/bin and Debian's in /usr/bin, so manifests find it through PATH.
+  { reference: images.python, programs: [], debian: true, packages: ["python3", "openssl", "ca-certificates", "netbase"], config: {} },
+  {
+    reference: images.etcd,
+    programs: etcdPrograms.map((name) => ({ build: etcdBuild(name, tagOf(images.etcd).slice(1)), at: `/usr/local/bin/${name}` })),
+    debian: false,
+    config: {},
+  },
+  konnectivity("server"),
+  konnectivity("agent"),
 ];
 
 /** Undefined for an image that can only be pulled. */

@@ -34,12 +34,11 @@ async function buildComponent({ root, folder, arch, signal }: Place, recipe: Com
   const store = join(root, "layers");
   const layers: Layer[] = [];
   if (recipe.debian) {
-    // The base of a source-built kube-proxy, which nodes have unpacked already.
-    const base = await debianRootfs(root, networkPackages, note, signal);
+    const base = await debianRootfs(root, recipe.packages ?? networkPackages, note, signal);
     layers.push(await writeLayer(store, ["rootfs", base, packing], () => createReadStream(base)));
   }
-  for (const { build, at } of recipe.programs) {
-    const name = "npm" in build ? "" : ((build.packages.find((one) => one.name === basename(at)) ?? build.packages[0])?.name ?? "");
+  for (const { build, at, name: wanted = basename(at) } of recipe.programs) {
+    const name = "npm" in build ? "" : ((build.packages.find((one) => one.name === wanted) ?? build.packages[0])?.name ?? "");
     const from =
       "npm" in build
         ? await nodeBinary(root, build.npm, arch, signal)

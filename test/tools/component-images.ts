@@ -2,7 +2,17 @@
 import { type ComponentName, componentImages } from "../../constructs/spec/component-images.js";
 import { mirrorExtraImages } from "../../provider/mirror/extra-images.js";
 
-const used: readonly ComponentName[] = ["node", "debian", "csi-provisioner", "metrics-server", "local-path-provisioner"];
+const used: readonly ComponentName[] = [
+  "node",
+  "debian",
+  "csi-provisioner",
+  "metrics-server",
+  "local-path-provisioner",
+  "etcd",
+  "python",
+  "konnectivity-server",
+  "konnectivity-agent",
+];
 
 await mirrorExtraImages(
   used.map((name) => componentImages[name]),
