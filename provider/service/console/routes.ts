@@ -7,11 +7,10 @@ import { html, raw } from "hono/html";
 import { Scope } from "../clusters/scope.js";
 import type { Service } from "../clusters/service.js";
 import { currentConfig, kindNames, objectAt, type Resource } from "../core/model.js";
-import { authorize, principalArn } from "../core/permissions.js";
-import { audit } from "../store/audit.js";
-import { createToken, findSession, redeemLink, sessionSeconds } from "../tenancy/sessions.js";
+import { authorize } from "../core/permissions.js";
+import { findCaller } from "../tenancy/keys.js";
+import { cookieOptions, findSession, redeemLink, sessionCookie } from "../tenancy/sessions.js";
 
-const cookie = "honest-paas-session";
 const shown = 100;
 
 const style = `:root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif }
@@ -53,18 +52,14 @@ async function section(scope: Scope, name: string) {
 export function consoleRoutes({ db }: Service, secure: boolean): Hono<{ Bindings: HttpBindings }> {
   const app = new Hono<{ Bindings: HttpBindings }>();
   app.get("/sign-in/:token", async (http) => {
-    const session = await db.transaction().execute(async (tx) => {
-      const caller = await redeemLink(tx, http.req.param("token"));
-      if (!caller) return undefined;
-      await audit(tx, { projectId: caller.project.id, actor: principalArn(caller.principal), operation: "SignIn", target: "console" });
-      return createToken(tx, "cookie", caller.principal.id);
-    });
+    const session = await redeemLink(db, http.req.param("token"));
     if (!session) return http.html(signedOut, 401, headers);
-    setCookie(http, cookie, session, { httpOnly: true, sameSite: "Lax", secure, path: "/", maxAge: sessionSeconds });
+    setCookie(http, sessionCookie, session, cookieOptions(secure));
     return http.redirect("/console", 303);
   });
   return app.get("/", async (http) => {
-    const caller = await findSession(db, getCookie(http, cookie) ?? "");
+    const session = await findSession(db, getCookie(http, sessionCookie) ?? "");
+    const caller = session?.principal_id && (await findCaller(db, session.principal_id));
     if (!caller) return http.html(signedOut, 401, headers);
     authorize(caller.principal, "read");
     const scope = new Scope(db, caller);

@@ -7,6 +7,13 @@ export interface Quota {
   readonly machines?: number;
 }
 
+/** An origin that the service may fetch OIDC documents from. */
+export interface IssuerHost {
+  readonly origin: string;
+  /** PEM. @default the system's CAs */
+  readonly ca?: string;
+}
+
 export interface ProjectSettings {
   /** Arguments of honest_cluster. A cluster copies them when it is created. */
   readonly cluster: Json;

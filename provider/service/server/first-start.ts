@@ -27,6 +27,12 @@ export async function welcome({ db, vault }: Store, folder: string, origin: stri
   }
   const admin = await findAccount(db, adminPath);
   if (!admin) throw new Error(`${adminPath} was declared but does not exist`);
+  // Whoever can read the data directory has the database and its keys anyway.
+  await db
+    .updateTable("principals")
+    .set({ wide_roles: ["owner", "operator"] })
+    .where("id", "=", admin.id)
+    .execute();
   const profile = join(folder, "aws-config");
   const [, id = ""] = (existsSync(profile) && /^aws_access_key_id *= *(\w+)/m.exec(readFileSync(profile, "utf8"))) || [];
   const key = (await keyFinder(db, vault)(id)) ?? (await createAccountKey(db, vault, adminPath));

@@ -3,8 +3,12 @@ import { Migrator, sql } from "kysely";
 import { UserError } from "../../base/user-error.js";
 import type { Database } from "./database.js";
 import { initial } from "./migrations/0001-initial.js";
+import { tenancy } from "./migrations/0002-tenancy.js";
 
-export const migrations: Readonly<Record<string, string>> = { "0001-initial": initial };
+export const migrations: Readonly<Record<string, string>> = {
+  "0001-initial": initial,
+  "0002-tenancy": tenancy,
+};
 
 async function missingMigrations(db: Database, all: typeof migrations): Promise<readonly string[]> {
   const { rows: tables } = await sql<{ found: string | null }>`select to_regclass('kysely_migration')::text as found`.execute(db);

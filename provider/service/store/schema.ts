@@ -1,20 +1,17 @@
 // The tables as Kysely sees them. The migrations define them.
 import type { ColumnType, Generated } from "kysely";
 import type { Json, Resource, Update } from "../core/model.js";
-import type { Principal, Role } from "../core/permissions.js";
 import type { Project } from "../core/project.js";
+import type { TenancyTables } from "./tenancy-tables.js";
 
 /** Written as JSON text, because the driver would send an array as a PostgreSQL array. */
 type Jsonb<T> = ColumnType<T, string | null | undefined, string | null>;
 type WithJsonb<Row, Keys extends keyof Row> = Omit<Row, Keys> & { readonly [Key in Keys]: Jsonb<Row[Key]> };
 type WithDefaults<Row, Keys extends keyof Row> = Omit<Row, Keys> & { readonly [Key in Keys]: Generated<Row[Key]> };
 
-export interface Tables {
-  readonly organizations: { id: string; name: string };
+export interface Tables extends TenancyTables {
   readonly projects: WithJsonb<Project, "settings" | "quota"> & { credentials: Buffer | null };
-  readonly principals: { id: string; project_id: string; kind: Principal["kind"]; name: string; role: Role; created_at: Generated<Date> };
   readonly access_keys: { id: string; principal_id: string; secret: Buffer; expires_at: Date | null; created_at: Generated<Date> };
-  readonly sessions: { digest: Buffer; principal_id: string; kind: "link" | "cookie"; expires_at: Date };
   readonly data_keys: { scope: string; wrapped_by: string; wrapped: Buffer };
   readonly secrets: { name: string; value: Buffer };
   readonly shards: { name: string; capacity: number };
@@ -43,6 +40,7 @@ export interface Tables {
   readonly audit: {
     id: Generated<string>;
     at: Generated<Date>;
+    organization_id: string | null;
     project_id: string | null;
     actor: string;
     operation: string;

@@ -6,7 +6,7 @@ import { defaultVersion } from "../../../constructs/spec/version.js";
 import { UserError } from "../../base/user-error.js";
 import { parseSpec } from "../../managed/input.js";
 import { objectAt } from "../core/model.js";
-import { type Role, roles } from "../core/permissions.js";
+import { organizationRoles, type Role, roles, type WideRole } from "../core/permissions.js";
 import { isLocal, type ProjectSettings, type Quota } from "../core/project.js";
 import { schemaProblem } from "../core/schema-problem.js";
 
@@ -14,7 +14,7 @@ export interface ProjectDeclaration extends ProjectSettings {
   readonly quota?: Quota;
   /** Terraform's environment variables, each with the variable of the `serve apply` process that holds its value. */
   readonly credentials_from_env?: Readonly<Record<string, string>>;
-  readonly service_accounts?: Readonly<Record<string, { readonly role: Role }>>;
+  readonly service_accounts?: Readonly<Record<string, { readonly role: Role; readonly other_roles?: readonly WideRole[] }>>;
 }
 
 export interface Declaration {
@@ -46,7 +46,9 @@ const project = object(
     rate: object({ reads: count(1), writes: count(1) }),
     quota: object({ clusters: count(0), machines: count(0) }),
     credentials_from_env: mapOf(text, "^[A-Z][A-Z0-9_]*$"),
-    service_accounts: mapOf(object({ role: { enum: roles } }, ["role"])),
+    service_accounts: mapOf(
+      object({ role: { enum: roles }, other_roles: { type: "array", items: { enum: [...organizationRoles, "operator"] } } }, ["role"]),
+    ),
   },
   ["cluster", "zones"],
 );

@@ -35,17 +35,24 @@ export async function createKey(
   return key;
 }
 
-export async function findCaller(db: Database, principalId: string): Promise<Caller | undefined> {
-  const row = await db
+/** The principals with this value in `column`, by the name of their project. */
+export async function callers(db: Database, column: "id" | "user_id", value: string): Promise<readonly Caller[]> {
+  const rows = await db
     .selectFrom("principals as who")
     .innerJoin("projects as p", "p.id", "who.project_id")
-    .select(["p.id", "p.organization_id", "p.name", "p.settings", "p.quota", "who.kind", "who.name as principal", "who.role"])
-    .where("who.id", "=", principalId)
-    .executeTakeFirst();
-  if (!row) return undefined;
-  const { kind, principal: name, role, ...project } = row;
-  return { principal: { id: principalId, projectId: project.id, kind, name, role }, project };
+    .select(["p.id", "p.organization_id", "p.name", "p.settings", "p.quota"])
+    .select(["who.id as principalId", "who.kind", "who.name as principal", "who.role", "who.wide_roles as wideRoles"])
+    .where(`who.${column}`, "=", value)
+    .orderBy("p.name")
+    .execute();
+  return rows.map(({ principalId: id, kind, principal: name, role, wideRoles, ...project }) => ({
+    principal: { id, projectId: project.id, kind, name, role, wideRoles },
+    project,
+  }));
 }
+
+export const findCaller = async (db: Database, principalId: string): Promise<Caller | undefined> =>
+  (await callers(db, "id", principalId))[0];
 
 async function findKey(db: Database, vault: Vault, id: string): Promise<KnownKey | undefined> {
   const row = await db.selectFrom("access_keys").selectAll().where("id", "=", id).executeTakeFirst();

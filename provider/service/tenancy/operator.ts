@@ -36,11 +36,11 @@ async function declareProject(tx: Database, vault: Vault, organizationId: string
     const credentials = encryptCredentials(await vault.cipher(tx, id), id, valuesOf(variables, env, path));
     await tx.updateTable("projects").set({ credentials }).where("id", "=", id).execute();
   }
-  for (const [name, { role }] of Object.entries(accounts))
+  for (const [name, { role, other_roles: wide = [] }] of Object.entries(accounts))
     await tx
       .insertInto("principals")
-      .values({ id: randomUUID(), project_id: id, kind: "service-account", name, role })
-      .onConflict((conflict) => conflict.columns(["project_id", "kind", "name"]).doUpdateSet({ role }))
+      .values({ id: randomUUID(), project_id: id, kind: "service-account", name, role, wide_roles: [...wide] })
+      .onConflict((conflict) => conflict.columns(["project_id", "kind", "name"]).doUpdateSet({ role, wide_roles: [...wide] }))
       .execute();
   await audit(tx, { projectId: id, actor: "operator", operation: "DeclareProject", target: path });
   return id;
