@@ -120,6 +120,8 @@ export function withDefaults(input: ClusterInput): ClusterSpec {
     },
     certificates: { renew_before: aThirdOf(input.certificates?.lifetime ?? leafLifetime), ...input.certificates },
     control_plane: {
+      // Not a default of the schema, which honest_cluster would plan as a change of existing clusters.
+      mode: "dedicated",
       ...(machines ? { instance_type: machines.instanceType, image: machines.image(version), zones: machines.zones } : {}),
       ...input.control_plane,
       disk_size: input.control_plane?.disk_size ?? defaults.rootDiskGib,

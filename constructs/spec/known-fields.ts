@@ -28,6 +28,15 @@ export const knownFields: readonly KnownField[] = [
   ...each(["name"], "is part of the name of every resource"),
   ...each(["iaas.*"], "decides the cloud, and so the number and types of resources"),
   ...each(["control_plane.replicas"], "decides the number of control plane nodes"),
+  ...each(["control_plane.mode", "control_plane.move.from"], "decides the number of control plane nodes and of slots in shards"),
+  ...each(
+    ["control_plane.hosted.shard.name", "control_plane.move.shard.name"],
+    "is part of the names of the hosted control plane's resources",
+  ),
+  ...each(
+    ["control_plane.hosted.shard.gateway.addresses", "control_plane.move.shard.gateway.addresses"],
+    "decides the number of the load balancer's backends",
+  ),
   ...each(["addons"], "decides the number and names of the addons"),
   ...each(["addons.*.depends_on", "addons.*.depends_on.*"], "decides the order of the addons"),
   ...each(["node_groups"], "decides the number and names of the node groups"),

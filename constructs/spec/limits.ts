@@ -35,7 +35,17 @@ export interface Bounds {
 
 /** The check runs before field names are converted, so it sees both snake_case and camelCase. */
 const fieldAt = (path: Path, fromEnd: number): string => String(path.at(-fromEnd)).replaceAll("_", "").toLowerCase();
-const longFields = ["accesskeyid", "secretaccesskey", "sessiontoken", "passphrase", "password", "url"];
+const longFields = [
+  "accesskeyid",
+  "secretaccesskey",
+  "sessiontoken",
+  "passphrase",
+  "password",
+  "url",
+  "cabundle",
+  "clientcacert",
+  "clientcakey",
+];
 
 export const specBounds: Bounds = {
   text(path) {

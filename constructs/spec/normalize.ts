@@ -33,6 +33,7 @@ const strings: Readonly<Record<string, spelling.Spelling>> = {
   "additional_issuers.*": spelling.baseUrl,
   server_name: spelling.hostName,
   "cert_names.*": spelling.hostName,
+  "endpoint_names.*": spelling.hostName,
   "public_access_cidrs.*": spelling.sourceRange,
   "security_rules.*.cidr": spelling.sourceRange,
   timezone: spelling.timeZone,
@@ -65,6 +66,12 @@ const strings: Readonly<Record<string, spelling.Spelling>> = {
   sensitive_values: spelling.verbatim,
   "chart.path": spelling.verbatim,
   password: spelling.verbatim,
+  // The provider rewrites these where it uses them.
+  ca_bundle: spelling.verbatim,
+  client_ca_cert: spelling.verbatim,
+  client_ca_key: spelling.verbatim,
+  pki_folder: spelling.verbatim,
+  account: spelling.verbatim,
   passphrase: spelling.verbatim,
   secret_access_key: spelling.verbatim,
 };

@@ -48,7 +48,6 @@ export const unsupportedFields: Readonly<Record<string, UnsupportedField>> = {
     'remove it; to install your own pod network, set kubernetes_network_config.cni to "none"',
   ),
   compute_config: field("EKS Auto Mode", "add node groups", "object"),
-  "control_plane.mode": field("hosted control planes", "remove it; the control plane runs on the cluster's own machines"),
   control_plane_scaling_config: field("control plane tiers", "set control_plane.instance_type and control_plane.replicas", "object"),
   "encryption_config.provider": field("keys in a key management service", "remove it; the key is kept in the Terraform state", "object"),
   force_update_version: force,

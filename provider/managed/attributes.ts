@@ -15,6 +15,9 @@ export const secretNames: readonly string[] = [
   "application_credential_id",
   "application_credential_secret",
   "token",
+  "ca_bundle",
+  "client_ca_cert",
+  "client_ca_key",
 ];
 
 type Attributes = Readonly<Record<string, Attribute>>;

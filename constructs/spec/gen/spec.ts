@@ -33,7 +33,7 @@ export interface ClusterProps {
   readonly vpcConfig?: VpcConfigProps | undefined;
   /** Pod and Service networking. */
   readonly kubernetesNetworkConfig?: KubernetesNetworkConfigProps | undefined;
-  /** The control plane nodes, which run etcd and the API servers. */
+  /** The control plane: etcd and the API servers, on control plane nodes or hosted in a management cluster. */
   readonly controlPlane?: ControlPlaneProps | undefined;
   /** How and when rolling updates replace machines. */
   readonly upgradePolicy?: UpgradePolicyProps | undefined;
@@ -582,10 +582,22 @@ export interface KubernetesNetworkConfigProps {
   readonly ipFamily?: "ipv4" | "IPV4" | "Ipv4" | undefined;
 }
 
-/** The control plane nodes, which run etcd and the API servers. */
+/** The control plane: etcd and the API servers, on control plane nodes or hosted in a management cluster. */
 export interface ControlPlaneProps {
   /**
-   * Number of control plane nodes. Three tolerate the loss of one node, and five the loss of two. An even number would add no fault tolerance. Lowering it deletes the last nodes and their etcd disks.
+   * Where the control plane runs. "dedicated": on machines of this cluster. "hosted": in pods of a management cluster, which `hosted` names. A change is a migration, and is refused without `move`.
+   * @default - "dedicated"
+   * Effect of a change: in place.
+   */
+  readonly mode?: "dedicated" | "hosted" | "DEDICATED" | "Dedicated" | "HOSTED" | "Hosted" | undefined;
+  /** Settings of a hosted control plane. Required with mode "hosted", and during a migration from it. */
+  readonly hosted?: HostedProps | undefined;
+  /** Migrates the control plane without downtime to the place that `mode` and `hosted` name. Both places exist while it is set. Remove it when the migration has finished, which deletes the old place. */
+  readonly move?: MoveProps | undefined;
+  /** The kubeadm cluster that this cluster continues. Required with move.from "adopted". */
+  readonly adopt?: AdoptProps | undefined;
+  /**
+   * Number of control plane nodes, or of members if the control plane is hosted. Three tolerate the loss of one node, and five the loss of two. An even number would add no fault tolerance. Lowering it deletes the last nodes and their etcd disks.
    * @default 1
    * Effect of a change: in place.
    */
@@ -642,6 +654,114 @@ export interface ControlPlaneProps {
    * Effect of a change: in place.
    */
   readonly selfHeal?: boolean | undefined;
+}
+
+/** Settings of a hosted control plane. Required with mode "hosted", and during a migration from it. */
+export interface HostedProps {
+  /** A shard of a management cluster: the `handle` of a honest_shard or of the Shard construct. In `move`, it is the shard that a migration between shards leaves. */
+  readonly shard: ShardHandleProps;
+  /**
+   * Resources of each member. "small" requests 100 millicores and 512 MiB and may use 2 GiB; "medium" 500 millicores, 2 GiB and 8 GiB; "large" 2 cores, 8 GiB and 32 GiB. A change restarts the members one at a time.
+   * @default "small"
+   * Effect of a change: in place.
+   */
+  readonly size?: "small" | "medium" | "large" | "SMALL" | "Small" | "MEDIUM" | "Medium" | "LARGE" | "Large" | undefined;
+  /**
+   * The billing account that usage is reported under. If omitted, it is the cluster's name.
+   * Effect of a change: in place.
+   */
+  readonly account?: string | undefined;
+}
+
+/** A shard of a management cluster: the `handle` of a honest_shard or of the Shard construct. In `move`, it is the shard that a migration between shards leaves. */
+export interface ShardHandleProps {
+  /**
+   * Name of the shard. Another shard is a migration, and is refused without `move`.
+   * Effect of a change: in place.
+   */
+  readonly name: string;
+  /** How the host that runs Terraform reaches the management cluster. */
+  readonly access: ShardAccessProps;
+  /** The management nodes to which the cluster's load balancer forwards. */
+  readonly gateway: ShardGatewayProps;
+}
+
+/** How the host that runs Terraform reaches the management cluster. */
+export interface ShardAccessProps {
+  /**
+   * URL of the management cluster's Kubernetes API.
+   * Effect of a change: in place.
+   */
+  readonly endpoint: string;
+  /**
+   * PEM certificates of the CAs that verify its API server's certificate.
+   * Effect of a change: in place.
+   */
+  readonly caBundle: string;
+  /**
+   * PEM certificate of the CA that signs its client certificates.
+   * Effect of a change: in place.
+   */
+  readonly clientCaCert: string;
+  /**
+   * PEM key of that CA; should be a reference.
+   * Effect of a change: in place.
+   */
+  readonly clientCaKey: string;
+  /**
+   * TLS server name to verify. If omitted, it is the endpoint's host.
+   * Effect of a change: in place.
+   */
+  readonly serverName?: string | undefined;
+}
+
+/** The management nodes to which the cluster's load balancer forwards. */
+export interface ShardGatewayProps {
+  /**
+   * Fixed IPv4 addresses of management nodes.
+   * Effect of a change: in place.
+   */
+  readonly addresses: readonly string[];
+  /**
+   * IPv4 CIDR range of the management network. The cluster's own network must not overlap it.
+   * Effect of a change: in place.
+   */
+  readonly cidr: string;
+  /**
+   * ID of the management network. Required on local, k2 and hcloud.
+   * Effect of a change: in place.
+   */
+  readonly networkId?: string | undefined;
+  /**
+   * ID of the subnet of the addresses. Required on openstack.
+   * Effect of a change: in place.
+   */
+  readonly subnetId?: string | undefined;
+}
+
+/** Migrates the control plane without downtime to the place that `mode` and `hosted` name. Both places exist while it is set. Remove it when the migration has finished, which deletes the old place. */
+export interface MoveProps {
+  /**
+   * Where the control plane runs before the migration: on this cluster's machines, in a shard, or on the machines of a kubeadm cluster that `adopt` describes.
+   * Effect of a change: in place.
+   */
+  readonly from: "dedicated" | "hosted" | "adopted" | "DEDICATED" | "Dedicated" | "HOSTED" | "Hosted" | "ADOPTED" | "Adopted";
+  /** A shard of a management cluster: the `handle` of a honest_shard or of the Shard construct. In `move`, it is the shard that a migration between shards leaves. */
+  readonly shard?: ShardHandleProps | undefined;
+}
+
+/** The kubeadm cluster that this cluster continues. Required with move.from "adopted". */
+export interface AdoptProps {
+  /**
+   * Path of a copy of /etc/kubernetes/pki from a control plane node, with the CA keys, on the host that runs Terraform.
+   * Effect of a change: in place.
+   */
+  readonly pkiFolder: string;
+  /**
+   * Host names and IPv4 addresses of the old API endpoint. They are added to the API server's certificate.
+   * Effect of a change: in place.
+   */
+  readonly endpointNames?: readonly string[] | undefined;
 }
 
 /** The etcd data disk of each control plane node. It outlives the machine. */
@@ -1711,7 +1831,7 @@ export interface ClusterInput {
   readonly vpc_config?: VpcConfigInput | undefined;
   /** Pod and Service networking. */
   readonly kubernetes_network_config?: KubernetesNetworkConfigInput | undefined;
-  /** The control plane nodes, which run etcd and the API servers. */
+  /** The control plane: etcd and the API servers, on control plane nodes or hosted in a management cluster. */
   readonly control_plane?: ControlPlaneInput | undefined;
   /** How and when rolling updates replace machines. */
   readonly upgrade_policy?: UpgradePolicyInput | undefined;
@@ -2260,10 +2380,22 @@ export interface KubernetesNetworkConfigInput {
   readonly ip_family?: "ipv4" | "IPV4" | "Ipv4" | undefined;
 }
 
-/** The control plane nodes, which run etcd and the API servers. */
+/** The control plane: etcd and the API servers, on control plane nodes or hosted in a management cluster. */
 export interface ControlPlaneInput {
   /**
-   * Number of control plane nodes. Three tolerate the loss of one node, and five the loss of two. An even number would add no fault tolerance. Lowering it deletes the last nodes and their etcd disks.
+   * Where the control plane runs. "dedicated": on machines of this cluster. "hosted": in pods of a management cluster, which `hosted` names. A change is a migration, and is refused without `move`.
+   * @default - "dedicated"
+   * Effect of a change: in place.
+   */
+  readonly mode?: "dedicated" | "hosted" | "DEDICATED" | "Dedicated" | "HOSTED" | "Hosted" | undefined;
+  /** Settings of a hosted control plane. Required with mode "hosted", and during a migration from it. */
+  readonly hosted?: HostedInput | undefined;
+  /** Migrates the control plane without downtime to the place that `mode` and `hosted` name. Both places exist while it is set. Remove it when the migration has finished, which deletes the old place. */
+  readonly move?: MoveInput | undefined;
+  /** The kubeadm cluster that this cluster continues. Required with move.from "adopted". */
+  readonly adopt?: AdoptInput | undefined;
+  /**
+   * Number of control plane nodes, or of members if the control plane is hosted. Three tolerate the loss of one node, and five the loss of two. An even number would add no fault tolerance. Lowering it deletes the last nodes and their etcd disks.
    * @default 1
    * Effect of a change: in place.
    */
@@ -2320,6 +2452,114 @@ export interface ControlPlaneInput {
    * Effect of a change: in place.
    */
   readonly self_heal?: boolean | undefined;
+}
+
+/** Settings of a hosted control plane. Required with mode "hosted", and during a migration from it. */
+export interface HostedInput {
+  /** A shard of a management cluster: the `handle` of a honest_shard or of the Shard construct. In `move`, it is the shard that a migration between shards leaves. */
+  readonly shard: ShardHandleInput;
+  /**
+   * Resources of each member. "small" requests 100 millicores and 512 MiB and may use 2 GiB; "medium" 500 millicores, 2 GiB and 8 GiB; "large" 2 cores, 8 GiB and 32 GiB. A change restarts the members one at a time.
+   * @default "small"
+   * Effect of a change: in place.
+   */
+  readonly size?: "small" | "medium" | "large" | "SMALL" | "Small" | "MEDIUM" | "Medium" | "LARGE" | "Large" | undefined;
+  /**
+   * The billing account that usage is reported under. If omitted, it is the cluster's name.
+   * Effect of a change: in place.
+   */
+  readonly account?: string | undefined;
+}
+
+/** A shard of a management cluster: the `handle` of a honest_shard or of the Shard construct. In `move`, it is the shard that a migration between shards leaves. */
+export interface ShardHandleInput {
+  /**
+   * Name of the shard. Another shard is a migration, and is refused without `move`.
+   * Effect of a change: in place.
+   */
+  readonly name: string;
+  /** How the host that runs Terraform reaches the management cluster. */
+  readonly access: ShardAccessInput;
+  /** The management nodes to which the cluster's load balancer forwards. */
+  readonly gateway: ShardGatewayInput;
+}
+
+/** How the host that runs Terraform reaches the management cluster. */
+export interface ShardAccessInput {
+  /**
+   * URL of the management cluster's Kubernetes API.
+   * Effect of a change: in place.
+   */
+  readonly endpoint: string;
+  /**
+   * PEM certificates of the CAs that verify its API server's certificate.
+   * Effect of a change: in place.
+   */
+  readonly ca_bundle: string;
+  /**
+   * PEM certificate of the CA that signs its client certificates.
+   * Effect of a change: in place.
+   */
+  readonly client_ca_cert: string;
+  /**
+   * PEM key of that CA; should be a reference.
+   * Effect of a change: in place.
+   */
+  readonly client_ca_key: string;
+  /**
+   * TLS server name to verify. If omitted, it is the endpoint's host.
+   * Effect of a change: in place.
+   */
+  readonly server_name?: string | undefined;
+}
+
+/** The management nodes to which the cluster's load balancer forwards. */
+export interface ShardGatewayInput {
+  /**
+   * Fixed IPv4 addresses of management nodes.
+   * Effect of a change: in place.
+   */
+  readonly addresses: readonly string[];
+  /**
+   * IPv4 CIDR range of the management network. The cluster's own network must not overlap it.
+   * Effect of a change: in place.
+   */
+  readonly cidr: string;
+  /**
+   * ID of the management network. Required on local, k2 and hcloud.
+   * Effect of a change: in place.
+   */
+  readonly network_id?: string | undefined;
+  /**
+   * ID of the subnet of the addresses. Required on openstack.
+   * Effect of a change: in place.
+   */
+  readonly subnet_id?: string | undefined;
+}
+
+/** Migrates the control plane without downtime to the place that `mode` and `hosted` name. Both places exist while it is set. Remove it when the migration has finished, which deletes the old place. */
+export interface MoveInput {
+  /**
+   * Where the control plane runs before the migration: on this cluster's machines, in a shard, or on the machines of a kubeadm cluster that `adopt` describes.
+   * Effect of a change: in place.
+   */
+  readonly from: "dedicated" | "hosted" | "adopted" | "DEDICATED" | "Dedicated" | "HOSTED" | "Hosted" | "ADOPTED" | "Adopted";
+  /** A shard of a management cluster: the `handle` of a honest_shard or of the Shard construct. In `move`, it is the shard that a migration between shards leaves. */
+  readonly shard?: ShardHandleInput | undefined;
+}
+
+/** The kubeadm cluster that this cluster continues. Required with move.from "adopted". */
+export interface AdoptInput {
+  /**
+   * Path of a copy of /etc/kubernetes/pki from a control plane node, with the CA keys, on the host that runs Terraform.
+   * Effect of a change: in place.
+   */
+  readonly pki_folder: string;
+  /**
+   * Host names and IPv4 addresses of the old API endpoint. They are added to the API server's certificate.
+   * Effect of a change: in place.
+   */
+  readonly endpoint_names?: readonly string[] | undefined;
 }
 
 /** The etcd data disk of each control plane node. It outlives the machine. */
@@ -3389,7 +3629,7 @@ export interface ClusterSpec {
   readonly vpc_config: VpcConfigSpec;
   /** Pod and Service networking. */
   readonly kubernetes_network_config: KubernetesNetworkConfigSpec;
-  /** The control plane nodes, which run etcd and the API servers. */
+  /** The control plane: etcd and the API servers, on control plane nodes or hosted in a management cluster. */
   readonly control_plane: ControlPlaneSpec;
   /** How and when rolling updates replace machines. */
   readonly upgrade_policy: UpgradePolicySpec;
@@ -3938,10 +4178,22 @@ export interface KubernetesNetworkConfigSpec {
   readonly ip_family: "ipv4" | null;
 }
 
-/** The control plane nodes, which run etcd and the API servers. */
+/** The control plane: etcd and the API servers, on control plane nodes or hosted in a management cluster. */
 export interface ControlPlaneSpec {
   /**
-   * Number of control plane nodes. Three tolerate the loss of one node, and five the loss of two. An even number would add no fault tolerance. Lowering it deletes the last nodes and their etcd disks.
+   * Where the control plane runs. "dedicated": on machines of this cluster. "hosted": in pods of a management cluster, which `hosted` names. A change is a migration, and is refused without `move`.
+   * @default - "dedicated"
+   * Effect of a change: in place.
+   */
+  readonly mode: "dedicated" | "hosted";
+  /** Settings of a hosted control plane. Required with mode "hosted", and during a migration from it. */
+  readonly hosted: HostedSpec | null;
+  /** Migrates the control plane without downtime to the place that `mode` and `hosted` name. Both places exist while it is set. Remove it when the migration has finished, which deletes the old place. */
+  readonly move: MoveSpec | null;
+  /** The kubeadm cluster that this cluster continues. Required with move.from "adopted". */
+  readonly adopt: AdoptSpec | null;
+  /**
+   * Number of control plane nodes, or of members if the control plane is hosted. Three tolerate the loss of one node, and five the loss of two. An even number would add no fault tolerance. Lowering it deletes the last nodes and their etcd disks.
    * @default 1
    * Effect of a change: in place.
    */
@@ -3998,6 +4250,114 @@ export interface ControlPlaneSpec {
    * Effect of a change: in place.
    */
   readonly self_heal: boolean;
+}
+
+/** Settings of a hosted control plane. Required with mode "hosted", and during a migration from it. */
+export interface HostedSpec {
+  /** A shard of a management cluster: the `handle` of a honest_shard or of the Shard construct. In `move`, it is the shard that a migration between shards leaves. */
+  readonly shard: ShardHandleSpec;
+  /**
+   * Resources of each member. "small" requests 100 millicores and 512 MiB and may use 2 GiB; "medium" 500 millicores, 2 GiB and 8 GiB; "large" 2 cores, 8 GiB and 32 GiB. A change restarts the members one at a time.
+   * @default "small"
+   * Effect of a change: in place.
+   */
+  readonly size: "small" | "medium" | "large";
+  /**
+   * The billing account that usage is reported under. If omitted, it is the cluster's name.
+   * Effect of a change: in place.
+   */
+  readonly account: string | null;
+}
+
+/** A shard of a management cluster: the `handle` of a honest_shard or of the Shard construct. In `move`, it is the shard that a migration between shards leaves. */
+export interface ShardHandleSpec {
+  /**
+   * Name of the shard. Another shard is a migration, and is refused without `move`.
+   * Effect of a change: in place.
+   */
+  readonly name: string;
+  /** How the host that runs Terraform reaches the management cluster. */
+  readonly access: ShardAccessSpec;
+  /** The management nodes to which the cluster's load balancer forwards. */
+  readonly gateway: ShardGatewaySpec;
+}
+
+/** How the host that runs Terraform reaches the management cluster. */
+export interface ShardAccessSpec {
+  /**
+   * URL of the management cluster's Kubernetes API.
+   * Effect of a change: in place.
+   */
+  readonly endpoint: string;
+  /**
+   * PEM certificates of the CAs that verify its API server's certificate.
+   * Effect of a change: in place.
+   */
+  readonly ca_bundle: string;
+  /**
+   * PEM certificate of the CA that signs its client certificates.
+   * Effect of a change: in place.
+   */
+  readonly client_ca_cert: string;
+  /**
+   * PEM key of that CA; should be a reference.
+   * Effect of a change: in place.
+   */
+  readonly client_ca_key: string;
+  /**
+   * TLS server name to verify. If omitted, it is the endpoint's host.
+   * Effect of a change: in place.
+   */
+  readonly server_name: string | null;
+}
+
+/** The management nodes to which the cluster's load balancer forwards. */
+export interface ShardGatewaySpec {
+  /**
+   * Fixed IPv4 addresses of management nodes.
+   * Effect of a change: in place.
+   */
+  readonly addresses: readonly string[];
+  /**
+   * IPv4 CIDR range of the management network. The cluster's own network must not overlap it.
+   * Effect of a change: in place.
+   */
+  readonly cidr: string;
+  /**
+   * ID of the management network. Required on local, k2 and hcloud.
+   * Effect of a change: in place.
+   */
+  readonly network_id: string | null;
+  /**
+   * ID of the subnet of the addresses. Required on openstack.
+   * Effect of a change: in place.
+   */
+  readonly subnet_id: string | null;
+}
+
+/** Migrates the control plane without downtime to the place that `mode` and `hosted` name. Both places exist while it is set. Remove it when the migration has finished, which deletes the old place. */
+export interface MoveSpec {
+  /**
+   * Where the control plane runs before the migration: on this cluster's machines, in a shard, or on the machines of a kubeadm cluster that `adopt` describes.
+   * Effect of a change: in place.
+   */
+  readonly from: "dedicated" | "hosted" | "adopted";
+  /** A shard of a management cluster: the `handle` of a honest_shard or of the Shard construct. In `move`, it is the shard that a migration between shards leaves. */
+  readonly shard: ShardHandleSpec | null;
+}
+
+/** The kubeadm cluster that this cluster continues. Required with move.from "adopted". */
+export interface AdoptSpec {
+  /**
+   * Path of a copy of /etc/kubernetes/pki from a control plane node, with the CA keys, on the host that runs Terraform.
+   * Effect of a change: in place.
+   */
+  readonly pki_folder: string;
+  /**
+   * Host names and IPv4 addresses of the old API endpoint. They are added to the API server's certificate.
+   * Effect of a change: in place.
+   */
+  readonly endpoint_names: readonly string[];
 }
 
 /** The etcd data disk of each control plane node. It outlives the machine. */
