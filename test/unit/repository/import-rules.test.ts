@@ -4,7 +4,7 @@ import { importsOf, sources } from "./sources.js";
 
 interface Rule {
   readonly folder: string;
-  /** Ours, as prefixes; the folder itself and provider/base are always allowed. */
+  /** Ours, as prefixes; the folder itself and `shared` are always allowed. */
   readonly ours: readonly string[];
   /** Packages. node:… is allowed unless `pure`. */
   readonly packages: readonly string[];
@@ -15,6 +15,7 @@ interface Rule {
 const contractTypes = ["constructs/spec/", "constructs/blueprint/"];
 
 const clients = ["kube", "pki", "backup", "mirror", "helm", "net", "clouds"].map((folder) => `provider/${folder}/`);
+const shared = ["provider/base/", "provider/billing/", "provider/waves/"];
 const framework = "provider/terraform/framework/";
 const duration = "constructs/spec/duration.ts";
 
@@ -35,6 +36,8 @@ const rules: readonly Rule[] = [
     why: "the only part that loads cdktf, and never the provider",
   },
   { folder: "provider/base", ours: [], packages: [], why: "utilities that know neither clusters nor Terraform" },
+  { folder: "provider/waves", ours: [], packages: [], pure: true, why: "the CLI and the service share one wave planner" },
+  { folder: "provider/billing", ours: [], packages: [], pure: true, why: "a bill is a function of records and prices" },
   { folder: "provider/terraform", ours: [], packages: ["semver", "lossless-json"], why: "Terraform's protocol and CLI; knows no cluster" },
   { folder: "provider/terraform/framework", ours: [], packages: [], why: "resource authors do not see the wire format" },
   { folder: "provider/terraform/configuration", ours: [framework], packages: ["yaml"], why: "reads .tf files; knows no cluster" },
@@ -163,7 +166,7 @@ describe.each(rules)("$folder: $why", ({ folder, ours, packages, pure }) => {
           ? pure !== true || pureBuiltins.includes(specifier)
           : isOurs(specifier)
             ? specifier.startsWith(`${folder}/`) ||
-              [...ours, ...(folder.startsWith("provider/") ? ["provider/base/"] : [])].some((prefix) => specifier.startsWith(prefix))
+              [...ours, ...(folder.startsWith("provider/") ? shared : [])].some((prefix) => specifier.startsWith(prefix))
             : packages.includes(packageOf(specifier));
         if (!allowed) wrong.push(`${source.path} imports ${specifier}`);
       }
