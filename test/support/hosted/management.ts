@@ -1,0 +1,54 @@
+// The management cluster of the hosted tests: a local cluster with volumes. HONEST_MANAGEMENT names a folder that keeps it
+// between runs, and the cluster is then named after that folder.
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { type WorkloadCluster, workloadCluster } from "../../e2e/workloads/cluster.js";
+
+export interface Management {
+  readonly cluster: WorkloadCluster;
+  /** The range of its network, which no tenant may overlap. */
+  readonly cidr: string;
+  /** The path of an administrator's kubeconfig. */
+  readonly kubeconfig: string;
+  /** The attributes of its first resource of this type, secrets included. */
+  attributes(type: string): Readonly<Record<string, unknown>>;
+  /** Destroys the cluster, unless it is kept. */
+  close(): Promise<void>;
+}
+
+interface State {
+  readonly resources: readonly { type: string; instances: readonly { attributes: Record<string, unknown> }[] }[];
+}
+
+/** `workers`: for a cluster that does not exist yet. */
+export async function managementCluster(workers = 1): Promise<Management> {
+  const kept = process.env.HONEST_MANAGEMENT;
+  const cluster = workloadCluster(kept ? basename(kept) : "e2e-management", kept);
+  const cidr = kept ? "10.97.0.0/24" : "10.97.1.0/24";
+  const kubeconfig = join(cluster.project.dir, "kubeconfig");
+  if (!existsSync(kubeconfig)) {
+    await cluster.change({
+      iaas: { local: { images: ["python", "etcd", "konnectivity-server", "node"] } },
+      vpcConfig: { cidr },
+      deletionProtection: false,
+      cloudIntegration: {},
+      onDestroy: { volumes: "delete" },
+      controlPlane: { replicas: 1 },
+      nodeGroups: { general: { scalingConfig: { desiredSize: workers } } },
+    });
+    // the first call writes the kubeconfig
+    await cluster.kubectl("get", "nodes");
+  }
+  return {
+    cluster,
+    cidr,
+    kubeconfig,
+    attributes(type) {
+      const state: State = JSON.parse(readFileSync(join(cluster.project.dir, `terraform.${cluster.name}.tfstate`), "utf8"));
+      const found = state.resources.find((resource) => resource.type === type)?.instances[0];
+      if (!found) throw new Error(`the management cluster has no ${type}`);
+      return found.attributes;
+    },
+    close: async () => (kept ? undefined : cluster.destroy()),
+  };
+}
