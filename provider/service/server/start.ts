@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import type { HttpBindings } from "@hono/node-server";
 import { Hono } from "hono";
 import { UserError } from "../../base/user-error.js";
+import { apiRoutes } from "../api/app.js";
 import { authenticatorRoutes } from "../aws/authenticator.js";
 import { awsRoutes } from "../aws/routes.js";
 import { createMetrics } from "../clusters/metrics.js";
@@ -73,9 +74,13 @@ export async function startService(options: ProcessOptions): Promise<Started> {
       const webhook = { url: authenticator.url, localPort: authenticator.port, ca: authority.cert };
       const service: Service = { db, vault, log, metrics, region, webhook, pagingKey };
       const verifier = { findKey: keyFinder(db, vault), region, now: Date.now };
+      const limits = new Limits();
+      const stopping = new AbortController();
+      listeners.push({ close: async () => stopping.abort() });
+      app.route("/api/v1", apiRoutes(service, verifier.findKey, limits, stopping.signal));
       app.route("/console", consoleRoutes(service, api.secure));
       // Last, because it answers every other path.
-      app.route("/", awsRoutes(service, verifier, new Limits()));
+      app.route("/", awsRoutes(service, verifier, limits));
 
       const reviews = authenticatorRoutes(service, verifier);
       listeners.push(listenOnGateways({ db, log, app: reviews, authority, port: authenticator.port }));

@@ -21,7 +21,10 @@ export class Limits {
     });
   }
 
-  request({ id, settings }: Project, kind: keyof typeof defaults): Promise<void> {
+  request(
+    { id, settings }: { readonly id: string; readonly settings: Pick<Project["settings"], "rate"> },
+    kind: keyof typeof defaults,
+  ): Promise<void> {
     return this.consume(`${kind}/${id}`, (settings.rate?.[kind] ?? defaults[kind]) * windowSeconds, `${kind} of a project`);
   }
 
