@@ -139,6 +139,24 @@ const output = (type: "string" | "number", description: string, sensitive = fals
   description,
 });
 
+export const windowAttribute: Attribute = {
+  optional: true,
+  description: "Maintenance window. Outside it, rolling updates wait. Default: always open. Updated in place.",
+  nested: {
+    mode: "single",
+    attributes: {
+      days: {
+        type: { list: "string" },
+        optional: true,
+        description: "Days on which the window opens, in lowercase. Default: every day.",
+      },
+      hour: { type: "number", required: true, description: "Hour at which the window opens, 0 to 23." },
+      duration_hours: { type: "number", required: true, description: "Length of the window in hours." },
+      timezone: { type: "string", default: "UTC", description: "IANA time zone name. Default: UTC." },
+    },
+  },
+};
+
 export const bootSchema: Schema = {
   version: 0,
   description:
@@ -199,23 +217,7 @@ export const bootSchema: Schema = {
       description:
         "Workers only. Minutes that a Node may be NotReady before its machine is replaced. Repairs are limited to as many machines as one apply updates, and pause while more than half of all nodes are NotReady. Default: no auto-repair. Updated in place.",
     },
-    window: {
-      optional: true,
-      description: "Maintenance window. Outside it, rolling updates wait. Default: always open. Updated in place.",
-      nested: {
-        mode: "single",
-        attributes: {
-          days: {
-            type: { list: "string" },
-            optional: true,
-            description: "Days on which the window opens, in lowercase. Default: every day.",
-          },
-          hour: { type: "number", required: true, description: "Hour at which the window opens, 0 to 23." },
-          duration_hours: { type: "number", required: true, description: "Length of the window in hours." },
-          timezone: { type: "string", default: "UTC", description: "IANA time zone name. Default: UTC." },
-        },
-      },
-    },
+    window: windowAttribute,
     access: {
       optional: true,
       sensitive: true,

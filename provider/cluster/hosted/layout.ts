@@ -1,0 +1,57 @@
+// What the provider and a member's pod agree on: object names, paths and ports. cloud-init/honest_member/member.py has the same values.
+// The paths are those of a control plane machine, so that the agent's duties run unchanged in both.
+import { podPorts } from "../../../constructs/spec/hosted-names.js";
+
+/** Objects in the cluster's namespace of the management cluster. */
+export const memberObjects = {
+  /** ServiceAccount, Role, RoleBinding and PodDisruptionBudget. */
+  common: "control-plane",
+  /** Secret: what changes without a restart. */
+  settings: "settings",
+  /** ConfigMap: requests to the agents, by member name. */
+  requests: "requests",
+  /** ConfigMap: each member's report, by member name. */
+  reports: "reports",
+  /** ConfigMap: the nonce of the volume that bootstrapped etcd, by restore number. */
+  bootstrap: "bootstrap",
+} as const;
+
+export const memberPaths = {
+  /** In memory, written by the agent, read-only for the other containers. */
+  config: "/etc/kubernetes",
+  pki: "/etc/kubernetes/pki",
+  /** The files of `ApiServerDocument`. */
+  apiServerFiles: "/etc/kubernetes/api-server",
+  etcdConfig: "/etc/kubernetes/etcd.json",
+  /** Unix sockets, shared by the agent, the API server and sidecars. */
+  sockets: "/run/konnectivity",
+  state: "/var/lib/honest-paas",
+  volume: "/var/lib/honest-paas/etcd-disk",
+  audit: "/var/log/kubernetes/audit",
+  /** The rest is mounted only in the agent. */
+  code: "/opt/honest-paas/agent",
+  etcdImage: "/opt/honest-paas/etcd",
+  document: "/run/honest-paas/document",
+  settings: "/run/honest-paas/settings",
+  management: "/run/honest-paas/management",
+} as const;
+
+export const memberPorts = {
+  ...podPorts,
+  etcdClient: 2379,
+  etcdMetrics: 2381,
+  agent: 2382,
+  controllerManager: 10_257,
+  scheduler: 10_259,
+} as const;
+
+/** Paths on the agent's port. */
+export const agentPaths = {
+  /** 200 once all keys and configuration files are written. */
+  keys: "/keys",
+  /** 200 once etcd may start. */
+  admitted: "/admitted",
+  /** etcd's preStop hook. */
+  stopping: "/stopping",
+  alive: "/livez",
+} as const;
