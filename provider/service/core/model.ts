@@ -27,6 +27,30 @@ export interface Outputs {
   readonly certificateAuthority?: string;
 }
 
+export interface NodeHealth {
+  readonly name: string;
+  readonly ready: boolean;
+  /** The kubelet's. */
+  readonly version: string | null;
+}
+
+export interface Health {
+  readonly issues: readonly Issue[];
+  /** A group's workers, or a cluster's control plane nodes. */
+  readonly nodes: readonly NodeHealth[];
+}
+
+/** A Terraform resource that a plan would change. */
+export interface PlannedChange {
+  readonly address: string;
+  /** create, update, replace or delete. */
+  readonly action: string;
+  /** The objects in it that would change; empty if they are unknown until the apply. */
+  readonly blocks: readonly { readonly name: string; readonly type: string; readonly action: string }[];
+  /** What happens to each machine. */
+  readonly steps: readonly string[];
+}
+
 /** A cluster or one of its parts. A cluster's `id` equals its `cluster_id`. */
 export interface Resource {
   readonly id: string;
@@ -50,6 +74,10 @@ export interface Resource {
   readonly excluded: boolean;
   readonly outputs: Outputs;
   readonly issues: readonly Issue[];
+  /** Of a cluster or a node group, as of the last health check. */
+  readonly health?: Health | null;
+  /** What the last drift check would change, such as "update lb/api". */
+  readonly drift?: readonly string[] | null;
   readonly tags: Tags;
   readonly created_at: Date;
   readonly modified_at: Date;

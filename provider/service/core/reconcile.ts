@@ -1,6 +1,6 @@
 // The decisions of one reconcile pass: what to run, and what its result means for each resource.
 import { addressOf, clusterAddress, hasWorkers, renderConfiguration } from "./configuration.js";
-import { type Issue, isPending, type Outputs, type Resource } from "./model.js";
+import { type Issue, isPending, type Outputs, type PlannedChange, type Resource } from "./model.js";
 import { outputsOf, type StateEntry } from "./state.js";
 
 /** One plan and apply. */
@@ -12,6 +12,8 @@ export interface Job {
   readonly targets: readonly string[] | null;
   /** The only addresses that the plan may delete. */
   readonly deletions: readonly string[];
+  /** Stops after the plan. @default false */
+  readonly planOnly?: boolean;
 }
 
 export interface JobError extends Issue {
@@ -25,6 +27,8 @@ export interface JobResult {
   readonly errors: readonly JobError[];
   /** The addresses whose change finished. */
   readonly completed: readonly string[];
+  /** Of a `planOnly` job whose plan succeeded. If the guard would refuse it, `errors` says why. */
+  readonly changes?: readonly PlannedChange[];
 }
 
 export type Verdict =

@@ -7,6 +7,7 @@ import type { Job, JobResult } from "../core/reconcile.js";
 import { stateEntries } from "../core/state.js";
 import { type Backend, serveBackend } from "./backend.js";
 import { guardPlan, type Output, readOutput } from "./output.js";
+import { plannedChanges } from "./planned.js";
 import type { Run, RunContext } from "./port.js";
 
 export interface TerraformOptions {
@@ -84,6 +85,11 @@ async function runIn(folder: string, backend: Backend, job: Job, context: RunCon
   const targets = (job.targets ?? []).map((address) => `-target=${address}`);
   const plan = await command("plan", "-json", "-out=plan", ...(job.destroy ? ["-destroy"] : []), ...targets);
   const refused = plan.errors.length > 0 ? plan.errors : guardPlan(job, plan);
+  if (job.planOnly && plan.errors.length === 0) {
+    if (plan.planned.size === 0) return { ...notApplied(refused), changes: [] };
+    await command("show", "-json", "plan");
+    return { ...notApplied(refused), changes: plannedChanges(readFileSync(layout.log, "utf8")) };
+  }
   if (refused.length > 0) return notApplied(refused);
 
   const { errors, completed } = await command("apply", "-json", "plan");

@@ -4,10 +4,12 @@ import { UserError } from "../../base/user-error.js";
 import type { Database } from "./database.js";
 import { initial } from "./migrations/0001-initial.js";
 import { tenancy } from "./migrations/0002-tenancy.js";
+import { fleet } from "./migrations/0003-fleet.js";
 
 export const migrations: Readonly<Record<string, string>> = {
   "0001-initial": initial,
   "0002-tenancy": tenancy,
+  "0003-fleet": fleet,
 };
 
 async function missingMigrations(db: Database, all: typeof migrations): Promise<readonly string[]> {

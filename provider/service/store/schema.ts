@@ -2,6 +2,7 @@
 import type { ColumnType, Generated } from "kysely";
 import type { Json, Resource, Update } from "../core/model.js";
 import type { Project } from "../core/project.js";
+import type { FleetTables } from "./fleet-tables.js";
 import type { TenancyTables } from "./tenancy-tables.js";
 
 /** Written as JSON text, because the driver would send an array as a PostgreSQL array. */
@@ -9,13 +10,11 @@ type Jsonb<T> = ColumnType<T, string | null | undefined, string | null>;
 type WithJsonb<Row, Keys extends keyof Row> = Omit<Row, Keys> & { readonly [Key in Keys]: Jsonb<Row[Key]> };
 type WithDefaults<Row, Keys extends keyof Row> = Omit<Row, Keys> & { readonly [Key in Keys]: Generated<Row[Key]> };
 
-export interface Tables extends TenancyTables {
+export interface Tables extends TenancyTables, FleetTables {
   readonly projects: WithJsonb<Project, "settings" | "quota"> & { credentials: Buffer | null };
   readonly access_keys: { id: string; principal_id: string; secret: Buffer; expires_at: Date | null; created_at: Generated<Date> };
   readonly data_keys: { scope: string; wrapped_by: string; wrapped: Buffer };
   readonly secrets: { name: string; value: Buffer };
-  readonly shards: { name: string; capacity: number };
-  readonly runners: { id: string; shard: string; alive_until: Date };
   readonly clusters: {
     id: string;
     project_id: string;
@@ -28,9 +27,11 @@ export interface Tables extends TenancyTables {
     local_gateway: string | null;
     lease: Generated<number>;
     lease_until: Date | null;
+    /** Its tenant took it away. The row stays, so that its addresses are not given out again. */
+    detached_at: Date | null;
   };
   readonly resources: WithDefaults<
-    WithJsonb<Resource, "config" | "applied" | "outputs" | "issues" | "tags">,
+    WithJsonb<Required<Resource>, "config" | "applied" | "outputs" | "issues" | "health" | "drift" | "tags">,
     "excluded" | "created_at" | "modified_at"
   >;
   readonly updates: WithDefaults<WithJsonb<Update, "params" | "issues">, "created_at">;

@@ -1,16 +1,17 @@
 // A fake of Terraform for the service. It keeps a state and a checkpoint as the real one does, and obeys files in a control folder:
 //   hold/WORD  blocks the change of every resource whose cluster or address contains WORD, after its "cloud call"
 //   fail/WORD  fails that change;  pending/WORD  leaves it PENDING
+//   lost/WORD  makes a plan create its machine, until an apply has done so;  drift/WORD  makes a plan update a firewall
 // It appends its cloud calls to cloud.log, and writes each cluster's last configuration to CLUSTER.tf.
-import { appendFileSync, readdirSync, writeFileSync } from "node:fs";
+import { appendFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { systemClock } from "../../../provider/base/clock.js";
-import type { Json } from "../../../provider/service/core/model.js";
+import type { Json, PlannedChange } from "../../../provider/service/core/model.js";
 import type { JobError } from "../../../provider/service/core/reconcile.js";
 import { stateEntries } from "../../../provider/service/core/state.js";
 import type { Run } from "../../../provider/service/run/port.js";
 
-export const controls = ["hold", "fail", "pending"] as const;
+export const controls = ["hold", "fail", "pending", "lost", "drift", "down", "not-ready"] as const;
 /** In every state and checkpoint, as a private key would be. */
 export const stateCanary = "canary-in-the-state";
 
@@ -20,16 +21,30 @@ export const fakeRun =
     const blocks = [...job.configuration.matchAll(/^resource "(\w+)" "([\w-]+)" \{\n[\s\S]*?^\}/gm)];
     const wanted = new Map(job.destroy ? [] : blocks.map(([text, type, name]) => [`${type}.${name}`, text]));
     const cluster = /^ {2}name = "(.*)"$/m.exec(job.configuration)?.[1] ?? "";
-    writeFileSync(join(folder, `${cluster}.tf`), `${job.configuration}# ${JSON.stringify(credentials)}\n`);
     const state = new Map<string, Json>([...stateEntries(await storage.readState())].map(([address, one]) => [address, one.attributes]));
-    const has = (control: string, address: string): boolean =>
-      readdirSync(join(folder, control)).some((word) => `${cluster} ${address}`.includes(word));
+    const words = (control: string, address: string): string[] =>
+      readdirSync(join(folder, control)).filter((word) => `${cluster} ${address}`.includes(word));
+    const has = (control: string, address: string): boolean => words(control, address).length > 0;
+    if (job.planOnly) {
+      const changes = [...new Set([...wanted.keys(), ...state.keys()])].flatMap((address): PlannedChange[] => {
+        const [text, before] = [wanted.get(address), state.get(address)];
+        const blocks = [
+          ...(has("lost", address) ? [{ name: "a/machine", type: "fake_machine", action: "create" }] : []),
+          ...(has("drift", address) ? [{ name: "firewall", type: "fake_firewall", action: "update" }] : []),
+        ];
+        if ((text === before?.text && blocks.length === 0) || job.targets?.includes(address) === false) return [];
+        return [{ address, action: text === undefined ? "delete" : before ? "update" : "create", blocks, steps: [] }];
+      });
+      return { applied: false, errors: [], completed: [], changes };
+    }
+    writeFileSync(join(folder, `${cluster}.tf`), `${job.configuration}# ${JSON.stringify(credentials)}\n`);
     const checkpoints = await storage.readCheckpoints();
     const [errors, completed]: [JobError[], string[]] = [[], []];
 
     for (const address of new Set([...wanted.keys(), ...state.keys()])) {
       const [text, before] = [wanted.get(address), state.get(address)];
-      if ((text === before?.text && before?.status === "ACTIVE") || job.targets?.includes(address) === false) continue;
+      const unchanged = text === before?.text && before?.status === "ACTIVE" && !has("lost", address);
+      if (unchanged || job.targets?.includes(address) === false) continue;
       const verb = text === undefined ? "delete" : before ? "update" : "create";
       if (verb === "delete" && !job.deletions.includes(address)) throw new Error(`the job would delete ${address}`);
       const path = `default/local/${address === "honest_cluster.this" ? cluster : `${cluster}/groups/${address.split(".")[1]}`}/unsaved.json`;
@@ -48,6 +63,7 @@ export const fakeRun =
       const status = has("pending", address) ? "PENDING" : text?.includes("wait = false") ? "DEGRADED" : "ACTIVE";
       if (text === undefined) state.delete(address);
       else state.set(address, { text, status, preserve: text.includes("preserve = true"), ...outputs });
+      for (const word of words("lost", address)) rmSync(join(folder, "lost", word));
       completed.push(address);
     }
     const resources = [...state].map(([address, attributes]) => {

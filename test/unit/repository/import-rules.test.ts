@@ -115,7 +115,7 @@ const rules: readonly Rule[] = [
     folder: "provider/service",
     ours: [
       ...[...contractTypes, "constructs/iaas/", "provider/terraform/", "provider/managed/", "provider/pki/"],
-      ...["provider/helm/values.ts", "provider/kube/manifest.ts"],
+      ...["provider/helm/values.ts", "provider/kube/", "provider/cluster/"],
     ],
     packages: [
       ...["@dbos-inc/dbos-sdk", "pg", "kysely", "hono", "@hono/node-server", "@smithy/signature-v4", "prom-client"],
