@@ -18,9 +18,11 @@ import { honestNodeGroup } from "./resources/node-group/resource.js";
 import { honestPki } from "./resources/pki/resource.js";
 import { poolCloud } from "./resources/pool/cloud.js";
 import { machinePool } from "./resources/pool/resource.js";
+import { honestShard } from "./resources/shard/resource.js";
 import { guardedLowLevel, guardedManaged } from "./resources/shared/guarded.js";
 import { ignoredArguments } from "./resources/shared/ignored-arguments.js";
 import { withSpellings } from "./resources/shared/spellings.js";
+import { honestHostedSlot } from "./resources/slot/resource.js";
 import { honestSpec } from "./resources/spec/data-source.js";
 import { honestClusterVersions } from "./resources/versions/data-source.js";
 import type { Provider, Resource } from "./terraform/framework/resource.js";
@@ -29,6 +31,7 @@ import { version } from "./version.js";
 /** The constructs declare these as Terraform resources; the managed resources run them in process. */
 const own: readonly Resource[] = [
   ...[honestPki, honestBoot, honestNode, machinePool(poolCloud), honestBarrier],
+  ...[honestShard, honestHostedSlot],
   ...[honestLocalNetwork, honestLocalDisk, honestLocalMachine, honestLocalBalancer, honestLocalApi, honestLocalImages],
 ].map((resource) => guardedLowLevel(withSpellings(resource)));
 const inProcess: readonly Resource[] = [...own, guardedManaged(honestAddon)];

@@ -733,6 +733,11 @@ export interface ShardGatewayProps {
    */
   readonly networkId?: string | undefined;
   /**
+   * Name of the management cluster. Required on hcloud, whose load balancers select servers by label.
+   * Effect of a change: in place.
+   */
+  readonly cluster?: string | undefined;
+  /**
    * ID of the subnet of the addresses. Required on openstack.
    * Effect of a change: in place.
    */
@@ -2531,6 +2536,11 @@ export interface ShardGatewayInput {
    */
   readonly network_id?: string | undefined;
   /**
+   * Name of the management cluster. Required on hcloud, whose load balancers select servers by label.
+   * Effect of a change: in place.
+   */
+  readonly cluster?: string | undefined;
+  /**
    * ID of the subnet of the addresses. Required on openstack.
    * Effect of a change: in place.
    */
@@ -4328,6 +4338,11 @@ export interface ShardGatewaySpec {
    * Effect of a change: in place.
    */
   readonly network_id: string | null;
+  /**
+   * Name of the management cluster. Required on hcloud, whose load balancers select servers by label.
+   * Effect of a change: in place.
+   */
+  readonly cluster: string | null;
   /**
    * ID of the subnet of the addresses. Required on openstack.
    * Effect of a change: in place.

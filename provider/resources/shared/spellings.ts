@@ -14,6 +14,7 @@ import {
   lowerCase,
   type Spelling,
   sha256,
+  sourceRange,
   timeZone,
   trimmed,
   utcTime,
@@ -102,6 +103,14 @@ const trees: Readonly<Record<string, Tree>> = {
     access,
     timeouts,
   },
+  honest_shard: {
+    state: choice(["open", "closed", "draining"]),
+    // Not kubernetesVersion, which would narrow "1.36" to one patch.
+    versions: { "*": (text) => text.trim().replace(/^v/i, "") },
+    egress_cidrs: { "*": sourceRange },
+    timeouts,
+  },
+  honest_hosted_slot: { version: kubernetesVersion, size: choice(["small", "medium", "large"]), access, timeouts },
   honest_local_network: { cidr: trimmed, timeouts },
   honest_local_api: { published_address: trimmed, docker_socket: trimmed, timeouts },
   honest_local_disk: { timeouts },

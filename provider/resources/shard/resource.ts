@@ -1,0 +1,125 @@
+// honest_shard: stores a shard's settings in its management cluster, and hands tenants what they need to reach it.
+import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
+import { wordProblem } from "../../../constructs/spec/problem.js";
+import { shardProblems } from "../../../constructs/spec/rules/shard.js";
+import { waitOptions } from "../../cluster/membership/operation.js";
+import { isNewerKit } from "../../cluster/shard/admission.js";
+import { readShard } from "../../cluster/shard/settings.js";
+import { readApiPort, shardObjects, storageProblem } from "../../cluster/shard/shard-objects.js";
+import { keyOf } from "../../kube/object.js";
+import { describeFailure, type Failure, type Outcome, ok } from "../../kube/outcome.js";
+import { done, type PollResult, poll } from "../../kube/poll.js";
+import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
+import type { ApplyRequest, Context, Resource, StateResponse } from "../../terraform/framework/resource.js";
+import { type ObjectValue, unknown } from "../../terraform/framework/value.js";
+import { version } from "../../version.js";
+import { accessFrom } from "../shared/access.js";
+import { badTimeouts, isObject, text, texts, timeoutMs } from "../shared/decode.js";
+import { badTimeout, capital } from "../shared/messages.js";
+import { clusterClient, operationOptions } from "../shared/session.js";
+import { managementUnreadable, newerShardError } from "./messages.js";
+import { settingsOf, shardSchema, shardTimeouts } from "./schema.js";
+import { changingShards, type Host, plannedTenantsRefusal, tenantsRefusal } from "./tenants.js";
+
+const hostOf = (shard: ObjectValue): Host => ({ access: accessFrom(shard), shard: String(shard.name), subject: `Shard ${shard.name}` });
+
+const withOutputs = (shard: ObjectValue): ObjectValue => ({
+  ...shard,
+  id: shard.name ?? unknown,
+  platform_version: version,
+  in_sync: true,
+  handle: { name: shard.name ?? unknown, access: shard.access ?? unknown, gateway: shard.gateway ?? unknown },
+});
+
+const failedError = (shard: ObjectValue, verb: string, failure: Failure): Diagnostic =>
+  error("shard-failed", `Cannot ${verb} shard ${shard.name}`, `${capital(describeFailure(failure))}. The next run continues from here.`);
+
+async function apply({ prior, planned }: ApplyRequest, context: Context, verb: "create" | "update"): Promise<StateResponse> {
+  const [client, name, call] = [clusterClient(context, accessFrom(planned)), String(planned.name), { signal: context.signal }];
+  const attempt = async (): Promise<Outcome<PollResult<readonly Diagnostic[]>>> => {
+    const [stored, port] = await Promise.all([readShard(client, name, call), readApiPort(client, call)]);
+    if (!port.ok) return port;
+    if (stored.ok && stored.value && isNewerKit(stored.value.kit_version, version))
+      return ok(done([newerShardError(name, stored.value.kit_version)]));
+    const settings = settingsOf(planned, port.value);
+    for (const object of shardObjects(settings)) {
+      const applied = await client.apply(object, call);
+      if (!applied.ok) return applied;
+    }
+    // A warning, because an addon of the same apply may still bring the class.
+    const storage = await storageProblem(client, settings.storage_class, call);
+    if (!storage.ok || storage.value === null) return ok(done([]));
+    const detail = `${capital(storage.value)}, so no member can start. Set storage_class, or cloud_integration.volumes on the management cluster.`;
+    return ok(done([warning("shard-no-storage", `Shard ${name} has no storage`, detail, ["storage_class"])]));
+  };
+  const options = operationOptions(context, timeoutMs(planned, verb, shardTimeouts[verb]), { shard: name });
+  const applied = await poll(attempt, waitOptions(options, `applying shard ${name}`));
+  if (!applied.ok) return { state: prior, diagnostics: [failedError(planned, verb, applied.failure)] };
+  return { state: applied.value.some(({ severity }) => severity === "error") ? prior : withOutputs(planned), diagnostics: applied.value };
+}
+
+export const honestShard: Resource = {
+  name: "honest_shard",
+  schema: shardSchema,
+
+  async validate({ config }) {
+    const gateway = isObject(config.gateway) ? config.gateway : {};
+    const problems = shardProblems({
+      name: text(config.name),
+      gateway: { addresses: texts(gateway.addresses), cidr: text(gateway.cidr) },
+      capacity: typeof config.capacity === "number" ? config.capacity : null,
+      state: text(config.state),
+      versions: texts(config.versions),
+      egress_cidrs: texts(config.egress_cidrs),
+    });
+    return [
+      ...problems.map((one) => error("invalid-value", `Invalid value for ${one.path[0]}`, `${wordProblem(one)}.`, one.path.slice(0, 1))),
+      ...badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
+    ];
+  },
+
+  async plan({ prior, proposed }, context) {
+    const leaves = prior !== null && (proposed === null || proposed.name !== prior.name);
+    const diagnostics = leaves ? await plannedTenantsRefusal(hostOf(prior), context) : [];
+    if (proposed === null) return { planned: null, diagnostics };
+    const written = text(prior?.platform_version);
+    if (written !== null && isNewerKit(written, version))
+      return { planned: prior, diagnostics: [newerShardError(String(prior?.name), written)] };
+    const planned = withOutputs(proposed);
+    if (prior === null || proposed !== prior || prior.in_sync !== true) changingShards(context).add(String(text(proposed.name)));
+    return { planned, diagnostics };
+  },
+
+  create: (request, context) => apply(request, context, "create"),
+  update: (request, context) => apply(request, context, "update"),
+
+  async read({ state }, context) {
+    const [access, name] = [accessFrom(state), String(state.name)];
+    const stored = await readShard(clusterClient(context, access), name, { signal: context.signal, timeoutMs: 5_000 });
+    if (!stored.ok && stored.failure.kind !== "status")
+      return { state, diagnostics: [managementUnreadable(name, access.endpoint, stored.failure)] };
+    const found = stored.ok ? stored.value : undefined;
+    const inSync = found !== undefined && canonicalJson(found) === canonicalJson(settingsOf(state, found.api_port));
+    return { state: { ...state, in_sync: inSync, platform_version: found?.kit_version ?? state.platform_version ?? null } };
+  },
+
+  async delete({ prior }, context) {
+    const [client, name] = [clusterClient(context, accessFrom(prior)), String(prior.name)];
+    const refused = await tenantsRefusal(hostOf(prior), "apply", context);
+    // An unreachable API must not keep a broken management cluster from being destroyed.
+    if (!refused.ok && refused.failure.kind === "unreachable")
+      return {
+        state: null,
+        diagnostics: [warning("shard-left", `Shard ${name} was not removed`, `${capital(describeFailure(refused.failure))}.`)],
+      };
+    if (!refused.ok) return { state: prior, diagnostics: [failedError(prior, "delete", refused.failure)] };
+    if (refused.value.length > 0) return { state: prior, diagnostics: refused.value };
+    for (const key of shardObjects(settingsOf(prior, 0)).map(keyOf).toReversed()) {
+      const deleted = await client.delete(key, { signal: context.signal });
+      if (!deleted.ok) return { state: prior, diagnostics: [failedError(prior, "delete", deleted.failure)] };
+    }
+    return { state: null };
+  },
+
+  importRefused: "Apply the configuration instead: honest_shard takes over an existing shard of its name, with its clusters.",
+};
