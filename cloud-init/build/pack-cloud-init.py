@@ -38,6 +38,8 @@ DELIVERY = ("host", "document", "network", "delivery")
 DELIVERY_MAIN = "import sys\nfrom honest import delivery\nsys.exit(delivery.main(sys.argv[1]))\n"
 # modules of the boot stage that the agent imports too
 SHARED = ("download", "escape_control_plane", "host", "kernel", "network", "prepare", "programs", "shapes", "tls")
+# and those that only the agent of a hosted member imports
+MEMBER_SHARED = ("disk", "document", "peer", "restore")
 # the loader of a running node unpacks the agent into one folder: this makes that folder the package "honest"
 FLAT_PACKAGE = "import os\n__path__=[os.path.dirname(__file__)]\n"
 
@@ -192,6 +194,12 @@ def agent_sources():
     return {**made, "honest.py": FLAT_PACKAGE}
 
 
+def member_sources():
+    """What a hosted member runs beside agent_sources(). Machines are not sent these."""
+    paths = sorted((ROOT / "cloud-init/honest_member").glob("*.py")) + [ROOT / ("cloud-init/honest/%s.py" % name) for name in MEMBER_SHARED]
+    return {path.name: strip(path.read_text()) for path in paths}
+
+
 def pieces(sources=None):
     """{module: text} in the order in which they make one program, the imports of all first: python3 -m honest WHAT."""
     sources = sources or {name: text for name, text in modules().items() if name != "delivery"}
@@ -257,6 +265,8 @@ def typescript():
             "export const deliveryProgram = %s;\n" % json.dumps(delivery_program()),
             "/** The agent, delivered by the cluster. */\n",
             "export const agentSources: %s = %s;\n" % (record, data(agent)),
+            "/** What the agent of a hosted control plane member adds to `agentSources`. */\n",
+            "export const memberSources: %s = %s;\n" % (record, data(member_sources())),
             "/** Digest of the agent's sources. */\n",
             "export const agentVersion = %s;\n" % json.dumps(version),
         ]

@@ -61,6 +61,12 @@ def digest_of(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
 
 
+def fetch(request: urllib.request.Request, context: ssl.SSLContext) -> bytes:
+    """A hosted member replaces this: it reaches issuers only through konnectivity."""
+    with urllib.request.urlopen(request, timeout=10, context=context) as reply:
+        return bytes(reply.read(1 << 20))
+
+
 def probe(issuer: Issuer) -> str | None:
     """Why the API server could not initialize this issuer, or None."""
     try:
@@ -70,8 +76,7 @@ def probe(issuer: Issuer) -> str | None:
         context.verify_flags = getattr(ssl, "VERIFY_X509_PARTIAL_CHAIN", ssl.VERIFY_DEFAULT)
         # some issuers' firewalls refuse urllib's own name
         request = urllib.request.Request(url.rstrip("/") + "/.well-known/openid-configuration", headers={"user-agent": "honest-paas-agent"})
-        with urllib.request.urlopen(request, timeout=10, context=context) as reply:
-            named = json.loads(reply.read(1 << 20))["issuer"]
+        named = json.loads(fetch(request, context))["issuer"]
     except (OSError, http.client.HTTPException) as cause:
         return str(getattr(cause, "reason", cause))[:200]
     except (ValueError, LookupError, TypeError, AttributeError):

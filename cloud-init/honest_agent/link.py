@@ -14,6 +14,11 @@ def changed(paths):
     return [(os.stat(path).st_mtime_ns, os.stat(path).st_ino) for path in paths]
 
 
+def connect(host, port, timeout, context):
+    """A hosted member replaces this: it reaches other networks only through konnectivity."""
+    return http.client.HTTPSConnection(host, port, timeout=timeout, context=context)
+
+
 class Link:
     """Of one server. Each thread has a connection of its own."""
 
@@ -30,8 +35,9 @@ class Link:
             return link, True
         self.close()
         context = ssl.create_default_context(cafile=self.files[0])
-        context.load_cert_chain(*self.files[1:])
-        self.own.link = http.client.HTTPSConnection(self.host, self.port, timeout=self.timeout, context=context)
+        if self.files[1:]:
+            context.load_cert_chain(*self.files[1:])
+        self.own.link = connect(self.host, self.port, self.timeout, context)
         self.own.read = read
         return self.own.link, False
 
