@@ -44,7 +44,8 @@ const billing: Readonly<Partial<Record<CloudName, Billing>>> = {
   hcloud: { ...plain, hasAddress: hasPublicInterface },
 };
 
-const pricedTypes: Readonly<Record<string, FlatPrice>> = {
+/** The resource types that have one price each. */
+export const pricedTypes: Readonly<Record<string, FlatPrice>> = {
   aws_lb: "balancers",
   aws_eip: "addresses",
   aws_nat_gateway: "nat_gateways",

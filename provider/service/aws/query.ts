@@ -6,7 +6,8 @@ import { transact } from "../clusters/transact.js";
 import { Refusal } from "../core/errors.js";
 import { type Json, objectAt } from "../core/model.js";
 import { type Action, type Principal, principalArn } from "../core/permissions.js";
-import { createKey, type KnownKey } from "../tenancy/keys.js";
+import { requireNoStronger } from "../tenancy/accounts.js";
+import { createKey, findCaller, type KnownKey } from "../tenancy/keys.js";
 import { subnetId, vpcId } from "./eks/views.js";
 import type { AwsError } from "./errors.js";
 
@@ -45,6 +46,10 @@ async function assumeRole(call: QueryCall): Promise<Json> {
   const request = { action: "assume-role", operation: "AssumeRole", target: account ? arn : "unknown role", requestId } as const;
   return transact(service.db, key, request, async (change) => {
     if (!account) throw new Refusal("forbidden", "RoleArn is no service account of this project.", "AccessDenied");
+    requireNoStronger(key.principal, {
+      name: account.name,
+      wideRoles: (await findCaller(change.transaction, account.id))?.principal.wideRoles ?? [],
+    });
     const { id, secret, sessionToken } = await createKey(change.transaction, service.vault, account, expiresAt);
     return {
       Credentials: { AccessKeyId: id, SecretAccessKey: secret, SessionToken: sessionToken, Expiration: expiresAt.toISOString() },
@@ -67,7 +72,7 @@ function select(form: URLSearchParams, items: readonly Json[], ids: string, filt
   return { item: items.filter((item) => tests.every(({ field, values }) => values.includes(String(item[field])))) };
 }
 
-const networkOf = ({ project }: KnownKey): Json => objectAt(project.settings.cluster, "vpc_config");
+const networkOf = ({ project }: KnownKey): Json => ({ ...objectAt(project.settings.cluster, "vpc_config"), ...project.settings.network });
 const state = "available";
 
 export const queryServices: Readonly<Record<string, Readonly<Record<string, QueryOperation>>>> = {

@@ -2,6 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { sql, type Updateable } from "kysely";
+import { retagUsage } from "../billing/intervals.js";
 import { addressOf } from "../core/configuration.js";
 import { Refusal } from "../core/errors.js";
 import { type Config, isBusy, type Kind, kindNames, type Resource, type Tags, type Update } from "../core/model.js";
@@ -51,7 +52,7 @@ export class Change extends Scope {
   async createCluster(wanted: NewResource, complete: (placement: Placement) => Config): Promise<Resource> {
     if (await this.findCluster(wanted.name)) throw new Refusal("conflict", `Cluster already exists with name: ${wanted.name}.`);
     const id = randomUUID();
-    const placement = await place(this.db, this.project, id, wanted.name);
+    const placement = await place(this.db, this.project, id, wanted.name, wanted.tags);
     return this.insert(id, id, placement.slug, { ...wanted, config: complete(placement) });
   }
 
@@ -108,8 +109,10 @@ export class Change extends Scope {
     return this.write(resource, { config: JSON.stringify({ ...resource.config, recorded }), applied });
   }
 
-  tag(resource: Resource, tags: Tags): Promise<Resource> {
-    return this.write(resource, { tags: JSON.stringify(tags) });
+  async tag(resource: Resource, tags: Tags): Promise<Resource> {
+    const tagged = await this.write(resource, { tags: JSON.stringify(tags) });
+    await retagUsage(this.db, resource.cluster_id);
+    return tagged;
   }
 
   /** Starts an update. One that changes nothing for Terraform succeeds at once, unless `force` is set. */

@@ -4,9 +4,12 @@ import { addressAt, parseCidr } from "../../../constructs/spec/cidr.js";
 import { parse } from "../../../constructs/spec/parse.js";
 import { defaultVersion } from "../../../constructs/spec/version.js";
 import { Refusal } from "../core/errors.js";
-import { type Json, objectAt } from "../core/model.js";
+import { merged } from "../core/json.js";
+import type { Json, Tags } from "../core/model.js";
 import { newSlug } from "../core/names.js";
 import { isLocal, type Project } from "../core/project.js";
+import { bindAddress } from "../network/addresses.js";
+import { sharedConfig, slotConfig } from "../network/networks.js";
 import type { Database } from "../store/database.js";
 
 export interface Placement {
@@ -18,28 +21,24 @@ export interface Placement {
   readonly gateway: string | null;
 }
 
-/** A cluster has six fixed addresses. */
-const slotSize = 8;
-
 async function emptiestShard(tx: Database): Promise<string> {
   const { rows } = await sql<{ name: string }>`
-    select s.name from shards s left join clusters c on c.shard = s.name
+    select s.name from shards s left join clusters c on c.shard = s.name and not c.is_network
     group by s.name having count(c.id) < s.capacity order by count(c.id), s.name limit 1`.execute(tx);
   if (!rows[0]) throw new Refusal("quota", "The service has no room for another cluster. Ask the operator to add a shard.");
   return rows[0].name;
 }
 
-/** The lowest free slot in a network that the project's clusters share. Workers use the upper half of the range. */
-async function freeSlot(tx: Database, project: Project, network: Json, first: number): Promise<number> {
+/** The lowest free slot in a network that the project's clusters share. */
+async function freeSlot(tx: Database, project: Project, network: Json): Promise<{ readonly slot: number; readonly config: Json }> {
   const used = await tx.selectFrom("clusters").select("slot").where("project_id", "=", project.id).execute();
   const taken = new Set(used.map(({ slot }) => slot));
   let slot = 0;
   while (taken.has(slot)) slot += 1;
-  const ranges = [network.cidr, ...Object.values(objectAt(network, "subnets")).map((subnet) => (subnet as Json).cidr)];
-  const size = Math.min(...ranges.map((cidr) => 2 ** (32 - Number(String(cidr).split("/")[1]))));
-  if (first + (slot + 1) * slotSize > size / 2)
+  const config = slotConfig(project, network, slot);
+  if (!config)
     throw new Refusal("quota", `The project's network has addresses for ${slot} clusters, and all are in use. Delete one first.`);
-  return slot;
+  return { slot, config };
 }
 
 /** A local cluster's range follows from its slug, and no two Docker networks may overlap. */
@@ -59,19 +58,18 @@ function gatewayOf(cidr: unknown): string | null {
 }
 
 /** Inserts the cluster's row. */
-export async function place(tx: Database, project: Project, id: string, name: string): Promise<Placement> {
+export async function place(tx: Database, project: Project, id: string, name: string, tags: Tags): Promise<Placement> {
   // Shards and local ranges are shared by all projects, which the project's own lock does not cover.
   await sql`select pg_advisory_xact_lock(hashtext('honest-paas/placement'))`.execute(tx);
-  const network = objectAt(project.settings.cluster, "vpc_config");
+  const network = await sharedConfig(tx, project);
   const local = isLocal(project.settings.cluster);
-  const first = typeof network.address_offset === "number" ? network.address_offset : 10;
-  const slot = network.network_id === undefined ? null : await freeSlot(tx, project, network, first);
+  const { slot = null, config } = network.network_id === undefined ? {} : await freeSlot(tx, project, network);
   const own = local && slot === null ? await freeLocalRange(tx, project, name) : null;
   const gateway = local ? gatewayOf(own?.cidr ?? network.cidr) : null;
   await tx
     .insertInto("clusters")
     .values({ id, project_id: project.id, shard: await emptiestShard(tx), slot, local_cidr: own?.cidr ?? null, local_gateway: gateway })
     .execute();
-  const spec = slot === null ? {} : { vpc_config: { address_offset: first + slot * slotSize } };
+  const spec = merged(config ? { vpc_config: config } : {}, await bindAddress(tx, project, id, tags));
   return { clusterId: id, slug: own?.slug ?? newSlug(name), spec, gateway };
 }

@@ -4,13 +4,12 @@ import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
 import { invalid, Refusal } from "../core/errors.js";
 import type { Json } from "../core/model.js";
 import { type Action, authorize, principalArn } from "../core/permissions.js";
-import type { Project } from "../core/project.js";
-import { checkQuota, type Usage, usageOf } from "../core/quota.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";
 import { secondsFromNow } from "../store/lease.js";
 import { enqueueReconcile } from "../store/queue.js";
 import { Change } from "./change.js";
+import { lockQuota, watchQuota } from "./quota.js";
 import type { Caller } from "./scope.js";
 import { SpecProblems, validateCluster } from "./validate.js";
 
@@ -26,12 +25,6 @@ export interface ChangeRequest {
 
 const sha256 = (value: unknown): Buffer => createHash("sha256").update(canonicalJson(value)).digest();
 
-async function usage(tx: Database, { id, quota }: Project): Promise<Usage> {
-  if (Object.keys(quota).length === 0) return usageOf([]);
-  const counted = tx.selectFrom("resources").select(["kind", "config", "applied"]).where("project_id", "=", id);
-  return usageOf(await counted.where("kind", "in", ["cluster", "node-group"]).execute());
-}
-
 async function validate(tx: Database, clusterId: string): Promise<void> {
   const all = await tx.selectFrom("resources").selectAll().where("cluster_id", "=", clusterId).execute();
   const cluster = all.find(({ kind }) => kind === "cluster");
@@ -39,6 +32,7 @@ async function validate(tx: Database, clusterId: string): Promise<void> {
 }
 
 async function run(tx: Database, caller: Caller, request: ChangeRequest, work: (change: Change) => Promise<Json>): Promise<Json> {
+  const shared = await lockQuota(tx, caller.project.organization_id);
   // The project's row lock orders its changes, so that a quota and a token hold under concurrent requests.
   const locked = tx.selectFrom("projects").select(["id", "organization_id", "name", "settings", "quota"]).forNoKeyUpdate();
   const project = await locked.where("id", "=", caller.principal.projectId).executeTakeFirstOrThrow();
@@ -51,12 +45,12 @@ async function run(tx: Database, caller: Caller, request: ChangeRequest, work: (
     if (earlier) throw invalid(idempotency.field, "was already used for a request with other parameters. Use a new token.");
   }
 
-  const before = await usage(tx, project);
+  const checkQuota = await watchQuota(tx, project, shared);
   const change = new Change(tx, { ...caller, project });
   const answer = await work(change);
   // A deletion must stay possible when a newer release no longer accepts the cluster's spec.
   if (!change.removesOnly) for (const clusterId of change.touched) await validate(tx, clusterId);
-  checkQuota(project.quota, before, await usage(tx, project));
+  await checkQuota();
   for (const clusterId of change.touched) await enqueueReconcile(tx, clusterId);
   if (entry) {
     const row = { ...entry, answer: JSON.stringify(answer), created_at: secondsFromNow(0) };

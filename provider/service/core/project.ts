@@ -1,10 +1,20 @@
 // A project: one cloud account, and the operator's settings for everything that tenants cannot choose.
 import type { Json } from "./model.js";
 
-export interface Quota {
-  readonly clusters?: number;
-  /** Control plane nodes, plus each node group at its maximum size and its surge. */
-  readonly machines?: number;
+export const quotaNames = ["clusters", "machines", "cpus", "memory_gib", "disk_gib", "addresses"] as const;
+/** Machines are the control plane nodes, plus each node group at its maximum size and its surge. Disks are their volumes. */
+export type Quota = { readonly [Name in (typeof quotaNames)[number]]?: number };
+
+export interface MachineSize {
+  readonly cpus: number;
+  readonly memory_gib: number;
+}
+
+/** As in `vpc_config`. */
+export interface NetworkSettings {
+  readonly cidr: string;
+  readonly egress?: string;
+  readonly subnets?: Json;
 }
 
 /** An origin that the service may fetch OIDC documents from. */
@@ -23,6 +33,10 @@ export interface ProjectSettings {
   readonly zones: readonly string[];
   /** The instance types that tenants may name, each with the cloud's own type. */
   readonly instance_types?: Readonly<Record<string, string>>;
+  /** By the cloud's instance type, for quotas. Those of the local cloud are known. */
+  readonly machine_sizes?: Readonly<Record<string, MachineSize>>;
+  /** The network that the service creates for all of the project's clusters. Without it, each cluster creates its own. */
+  readonly network?: NetworkSettings;
   /** The OIDC issuers that tenants may add to their clusters. */
   readonly cluster_issuers?: readonly { readonly url: string; readonly ca?: string }[];
   /** Requests a second in each API process. */

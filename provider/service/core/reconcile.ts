@@ -7,6 +7,8 @@ import { outputsOf, type StateEntry } from "./state.js";
 export interface Job {
   /** The text of main.tf. */
   readonly configuration: string;
+  /** @default "main.tf" */
+  readonly file?: "main.tf.json";
   readonly destroy: boolean;
   /** The addresses to plan; null for all. */
   readonly targets: readonly string[] | null;

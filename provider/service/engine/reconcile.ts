@@ -1,5 +1,7 @@
 // Brings one cluster to what its requests ask for. All its input is in the database, so any runner can repeat it at any point.
 import { systemClock } from "../../base/clock.js";
+import { recordUsage } from "../billing/intervals.js";
+import { clusterItems } from "../billing/metered.js";
 import type { Log } from "../core/log.js";
 import { isPending, type Resource } from "../core/model.js";
 import { type JobResult, jobOf, judge, preparationOf, type Snapshot, type Verdict } from "../core/reconcile.js";
@@ -11,6 +13,7 @@ import { readCheckpoints, readState, writeCheckpoints, writeState } from "../sto
 import type { Vault } from "../store/vault.js";
 import { cloudCredentials } from "../tenancy/credentials.js";
 import { type Holding, hold } from "./holding.js";
+import { networkPass, pendingNetwork } from "./network.js";
 import { settle } from "./settle.js";
 
 export interface Reconciler {
@@ -35,13 +38,14 @@ export async function reconcile(reconciler: Reconciler, clusterId: string): Prom
     .select("id")
     .where("cluster_id", "=", clusterId)
     .whereRef("generation", ">", "settled_generation");
-  if (!(await pending.executeTakeFirst())) return "nothing";
+  const step = (await pending.executeTakeFirst()) ? pass : (await pendingNetwork(db, clusterId)) && networkPass;
+  if (!step) return "nothing";
   const lease = await acquireLease(db, clusterId, leaseSeconds);
   if (typeof lease === "string") return lease === "held" ? "soon" : "nothing";
   const holding = hold(db, lease, leaseSeconds, shutdown);
   try {
     for (;;) {
-      const next = await pass(reconciler, lease, holding);
+      const next = await step(reconciler, lease, holding);
       if (next !== "again") return next;
     }
   } finally {
@@ -102,8 +106,10 @@ async function pass(reconciler: Reconciler, { clusterId, projectId }: Lease, { f
   log(outcome === "succeeded" ? "info" : "warn", `run ${outcome}`, { ...about, seconds: seconds(), errors: result?.errors ?? [] });
   if (result === null) return signal.aborted ? "soon" : "again";
 
-  const verdicts = judge(snapshot, result, stateEntries(await storage.readState()));
+  const state = stateEntries(await storage.readState());
+  const verdicts = judge(snapshot, result, state);
   await fenced(async (tx) => {
+    await recordUsage(tx, { projectId, clusterId, clusterName: snapshot.cluster.name }, clusterItems(state, resources), new Date());
     for (const resource of resources) {
       const verdict = verdicts.get(resource.id);
       if (verdict && verdict.kind !== "waiting") await settle(tx, resource, verdict);

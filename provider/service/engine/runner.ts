@@ -4,6 +4,7 @@ import { DBOS } from "@dbos-inc/dbos-sdk";
 import { sql } from "kysely";
 import { systemClock } from "../../base/clock.js";
 import { UserError } from "../../base/user-error.js";
+import { closeInvoices } from "../billing/invoices.js";
 import { errorText, type Log } from "../core/log.js";
 import { type Database, whileUnavailable } from "../store/database.js";
 import { secondsFromNow } from "../store/lease.js";
@@ -158,6 +159,7 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
     every(leaseSeconds * 250, "heartbeat", heartbeat),
     every(leaseSeconds * 250, "takeover", takeOver(options, id, executing)),
     every(leaseSeconds * 1_000, "housekeeping", () => tidy(db, shard)),
+    every(3_600_000, "closing invoices", () => closeInvoices(db, log, new Date())),
   ];
   return {
     async stop() {

@@ -46,7 +46,7 @@ async function runIn(folder: string, backend: Backend, job: Job, context: RunCon
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text, { mode: 0o600 });
   };
-  write(join(folder, "main.tf"), job.configuration);
+  write(join(folder, job.file ?? "main.tf"), job.configuration);
   write(join(folder, "backend.tf"), 'terraform {\n  backend "http" {}\n}\n');
   mkdirSync(join(folder, "terraform.d"));
   symlinkSync(options.plugins, join(folder, "terraform.d", "plugins"));

@@ -28,7 +28,7 @@ export function healthRoutes(db: Database, { registry }: Metrics): Hono<{ Bindin
   );
   const shards = sql<ShardRow>`
     select s.name,
-      (select count(*) from clusters c where c.shard = s.name)::int as clusters,
+      (select count(*) from clusters c where c.shard = s.name and not c.is_network)::int as clusters,
       (select count(distinct c.id) from resources r join clusters c on c.id = r.cluster_id
         where c.shard = s.name and r.generation > r.settled_generation)::int as pending,
       (select count(*) from runners n where n.shard = s.name and n.alive_until > now())::int as runners

@@ -6,6 +6,7 @@ import { UserError } from "../../base/user-error.js";
 import { migrateEngine } from "../engine/runner.js";
 import { type Database, isUnavailable, openDatabase } from "../store/database.js";
 import { type Embedded, type EmbeddedOptions, startEmbedded } from "../store/embedded.js";
+import { columnEncryption, encryptRemaining } from "../store/encrypted-columns.js";
 import { newKeyLine, readKeyRing } from "../store/key-ring.js";
 import { migrate, requireMigrated } from "../store/migrate.js";
 import { Vault } from "../store/vault.js";
@@ -53,8 +54,9 @@ export async function openStore(location: StoreLocation, stalledMs?: number): Pr
       );
     readKeyRing(keyFile);
     const vault = new Vault(keyFile);
-    await vault.open(db);
-    return { databaseUrl, db, vault, embedded, close };
+    const encrypting = db.withPlugin(columnEncryption(await vault.open(db)));
+    await encryptRemaining(encrypting);
+    return { databaseUrl, db: encrypting, vault, embedded, close };
   } catch (cause) {
     await close();
     throw isUnavailable(cause) ? new UserError(`${cause.message}. Check the database URL.`) : cause;

@@ -25,6 +25,8 @@ export interface Tables extends TenancyTables, FleetTables {
     local_cidr: string | null;
     /** The address of the Docker host on which it expects the authenticator. */
     local_gateway: string | null;
+    /** The row is that of the project's network, which has no resources. */
+    is_network: Generated<boolean>;
     lease: Generated<number>;
     lease_until: Date | null;
     /** Its tenant took it away. The row stays, so that its addresses are not given out again. */

@@ -30,8 +30,11 @@ export interface Presented {
   readonly cookie: string | undefined;
 }
 
-/** A person's name in ARNs and in Kubernetes. An issuer's name has no slash, so no two people share one. */
-export const userName = (issuer: string, subject: string): string => `${issuer}/${subject}`;
+const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
+
+/** A person's name in ARNs and in Kubernetes. An issuer's name has no slash and a plain subject no "~", so no two people share one. */
+export const userName = (issuer: string, subject: string): string =>
+  `${issuer}/${/^[\w+=,.@|:-]{1,128}$/.test(subject) ? subject : `~${digest(subject).toString("hex").slice(0, 32)}`}`;
 
 async function ofPrincipal(db: Database, caller: Caller, via: Identity["via"]): Promise<Identity> {
   const { kind, id, name, wideRoles = [] } = caller.principal;
@@ -56,8 +59,6 @@ export async function ofUser(db: Database, id: string): Promise<Identity | undef
     projects: await callers(db, "user_id", id),
   };
 }
-
-const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
 
 async function ofKey(db: Database, findKey: FindKey, authorization: string): Promise<Identity> {
   const [, scheme = "", value = ""] = /^(bearer|basic) +(\S+)$/i.exec(authorization.trim()) ?? [];

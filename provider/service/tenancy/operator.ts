@@ -1,13 +1,17 @@
 // What the operator does with the database's credentials: declare projects, and create and revoke keys.
 import { randomUUID } from "node:crypto";
 import { UserError } from "../../base/user-error.js";
+import { Refusal } from "../core/errors.js";
 import { newProjectId } from "../core/names.js";
 import type { Principal } from "../core/permissions.js";
+import { createNetwork } from "../network/networks.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";
 import type { Vault } from "../store/vault.js";
+import { putAccount } from "./accounts.js";
 import { encryptCredentials } from "./credentials.js";
-import type { Declaration, ProjectDeclaration } from "./declaration.js";
+import type { Declaration, OrganizationDeclaration, ProjectDeclaration } from "./declaration.js";
+import { declareBindings, declareIssuers } from "./declared-people.js";
 import { type AccessKey, createKey } from "./keys.js";
 
 type Env = Readonly<Record<string, string | undefined>>;
@@ -36,17 +40,32 @@ async function declareProject(tx: Database, vault: Vault, organizationId: string
     const credentials = encryptCredentials(await vault.cipher(tx, id), id, valuesOf(variables, env, path));
     await tx.updateTable("projects").set({ credentials }).where("id", "=", id).execute();
   }
-  for (const [name, { role, other_roles: wide = [] }] of Object.entries(accounts))
-    await tx
-      .insertInto("principals")
-      .values({ id: randomUUID(), project_id: id, kind: "service-account", name, role, wide_roles: [...wide] })
-      .onConflict((conflict) => conflict.columns(["project_id", "kind", "name"]).doUpdateSet({ role, wide_roles: [...wide] }))
-      .execute();
+  for (const [name, account] of Object.entries(accounts))
+    await putAccount(tx, { id, organization_id: organizationId }, name, { other_roles: [], ...account });
+  await createNetwork(tx, { id, name: path.split("/")[1] ?? "", settings });
   await audit(tx, { projectId: id, actor: "operator", operation: "DeclareProject", target: path });
   return id;
 }
 
-/** Creates and updates, and never deletes. Returns the ids of the projects by "ORGANIZATION/PROJECT". */
+async function declareOrganization(tx: Database, vault: Vault, name: string, declared: OrganizationDeclaration, env: Env) {
+  const { quota, issuer_hosts: hosts } = declared;
+  const values = { name, ...(quota ? { quota: JSON.stringify(quota) } : {}), ...(hosts ? { issuer_hosts: JSON.stringify(hosts) } : {}) };
+  const { id } = await tx
+    .insertInto("organizations")
+    .values({ id: randomUUID(), ...values })
+    .onConflict((conflict) => conflict.column("name").doUpdateSet(values))
+    .returning("id")
+    .executeTakeFirstOrThrow();
+  await declareIssuers(tx, vault, id, declared, env);
+  const ids = new Map<string, string>();
+  for (const [project, settings] of Object.entries(declared.projects))
+    ids.set(`${name}/${project}`, await declareProject(tx, vault, id, `${name}/${project}`, settings, env));
+  await declareBindings(tx, id, declared);
+  await audit(tx, { projectId: null, organizationId: id, actor: "operator", operation: "DeclareOrganization", target: name });
+  return ids;
+}
+
+/** Creates and updates, and deletes only role bindings. Returns the ids of the projects by "ORGANIZATION/PROJECT". */
 export const declare = (db: Database, vault: Vault, declaration: Declaration, env: Env): Promise<ReadonlyMap<string, string>> =>
   db.transaction().execute(async (tx) => {
     for (const [name, { capacity }] of Object.entries(declaration.shards ?? {}))
@@ -56,15 +75,20 @@ export const declare = (db: Database, vault: Vault, declaration: Declaration, en
         .onConflict((conflict) => conflict.column("name").doUpdateSet({ capacity }))
         .execute();
     const ids = new Map<string, string>();
-    for (const [name, { projects }] of Object.entries(declaration.organizations ?? {})) {
-      const { id } = await tx
-        .insertInto("organizations")
-        .values({ id: randomUUID(), name })
-        .onConflict((conflict) => conflict.column("name").doUpdateSet({ name }))
-        .returning("id")
-        .executeTakeFirstOrThrow();
-      for (const [project, declared] of Object.entries(projects))
-        ids.set(`${name}/${project}`, await declareProject(tx, vault, id, `${name}/${project}`, declared, env));
+    for (const [name, declared] of Object.entries(declaration.organizations ?? {})) {
+      const own = await declareOrganization(tx, vault, name, declared, env).catch((cause: unknown) => {
+        throw cause instanceof Refusal ? new UserError(`Organization ${name}: ${cause.message}`) : cause;
+      });
+      for (const [path, id] of own) ids.set(path, id);
+    }
+    if (declaration.billing) {
+      const values = { provider: declaration.billing.provider, prices: JSON.stringify(declaration.billing.prices) };
+      await tx
+        .insertInto("billing")
+        .values(values)
+        .onConflict((conflict) => conflict.column("only_row").doUpdateSet(values))
+        .execute();
+      await audit(tx, { projectId: null, actor: "operator", operation: "DeclarePrices", target: "billing" });
     }
     return ids;
   });

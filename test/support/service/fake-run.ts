@@ -10,6 +10,7 @@ import type { Json, PlannedChange } from "../../../provider/service/core/model.j
 import type { JobError } from "../../../provider/service/core/reconcile.js";
 import { stateEntries } from "../../../provider/service/core/state.js";
 import type { Run } from "../../../provider/service/run/port.js";
+import { fakeNetworkRun } from "./fake-network.js";
 
 export const controls = ["hold", "fail", "pending", "lost", "drift", "down", "not-ready"] as const;
 /** In every state and checkpoint, as a private key would be. */
@@ -18,6 +19,7 @@ export const stateCanary = "canary-in-the-state";
 export const fakeRun =
   (folder: string): Run =>
   async (job, { storage, signal, credentials }) => {
+    if (job.file) return fakeNetworkRun(folder)(job, { storage, signal, credentials, progress: () => undefined });
     const blocks = [...job.configuration.matchAll(/^resource "(\w+)" "([\w-]+)" \{\n[\s\S]*?^\}/gm)];
     const wanted = new Map(job.destroy ? [] : blocks.map(([text, type, name]) => [`${type}.${name}`, text]));
     const cluster = /^ {2}name = "(.*)"$/m.exec(job.configuration)?.[1] ?? "";
