@@ -68,11 +68,12 @@ export const providerStart: Options = {
 
 export const providerServed: Options = { ...alone, entry: { served: "provider/served.ts" }, esbuildPlugins: [precompiledValidator] };
 
-/** What the provider runs in a cluster or a container. The first two travel in ConfigMaps, which hold 1 MiB. */
+/** What the provider runs in a cluster or a container. The first three travel in ConfigMaps, which hold 1 MiB. */
 export const programs: Options = {
   ...alone,
   entry: {
     manager: "provider/manager/main.ts",
+    meter: "provider/manager/meter/main.ts",
     "csi-node": "provider/manager/csi/node-main.ts",
     "local-api": "provider/clouds/local/api/main.ts",
   },

@@ -1,5 +1,4 @@
-// A read-only S3 client for the CLI: list, get and presign. Requests go through node:http instead of fetch, to support a custom CA and
-// proxies.
+// An S3 client: list, get, put and presign. Requests go through node:http instead of fetch, to support a custom CA and proxies.
 import { createHash } from "node:crypto";
 import { type IncomingMessage, request as plainRequest } from "node:http";
 import { request as tlsRequest } from "node:https";
@@ -34,7 +33,6 @@ export class S3Failed extends Error {
 }
 
 const idleMs = 60_000;
-const emptySha256 = createHash("sha256").update("").digest("hex");
 
 const full = ["QuotaExceeded", "InsufficientStorage", "StorageFull", "XMinioStorageFull", "InsufficientCapacity"];
 const advice: Readonly<Record<string, string>> = {
@@ -78,14 +76,20 @@ type Account = Pick<S3Place, "region" | "accessKeyId" | "secretAccessKey" | "ses
 
 const stampOf = (now: Date): string => now.toISOString().replace(/[-:]|\.\d+/g, "");
 
-/** The headers of a GET request, signed with Signature Version 4. */
-export async function signedHeaders(account: Account, url: string, headers: Fields, now: Date): Promise<Fields> {
+/** The headers of a GET request, or with `body` of a PUT, signed with Signature Version 4. */
+export async function signedHeaders(account: Account, url: string, headers: Fields, now: Date, body?: string): Promise<Fields> {
   const signed = await new AwsV4Signer({
     ...account,
     service: "s3",
     url,
+    method: body === undefined ? "GET" : "PUT",
     datetime: stampOf(now),
-    headers: { ...headers, "x-amz-content-sha256": emptySha256 },
+    headers: {
+      ...headers,
+      "x-amz-content-sha256": createHash("sha256")
+        .update(body ?? "")
+        .digest("hex"),
+    },
     // aws4fetch leaves `range` unsigned by default
     allHeaders: true,
   }).sign();
@@ -118,23 +122,30 @@ async function call(place: S3Place, key: string, query: Fields, signal: AbortSig
   const url = `${objectUrl(place, key)}${search ? `?${search}` : ""}`;
   const now = new Date();
   const headers = await signedHeaders(place, url, from > 0 ? { range: `bytes=${from}-` } : {}, now);
-  const answer = await get(new URL(url), headers, place.ca, signal).catch((cause: Error) => {
+  const answer = await send(new URL(url), headers, place.ca, signal).catch((cause: Error) => {
     throw connectionError(place, cause, signal);
   });
   if (answer.statusCode === 200 || (from > 0 && answer.statusCode === 206)) return answer;
   throw responseError(`GET ${place.endpoint}${pathOf(place, key)}`, answer, parseXml(await textOf(answer, place, signal)), stampOf(now));
 }
 
-async function get(url: URL, headers: Fields, ca: string | null, signal: AbortSignal): Promise<IncomingMessage> {
+async function send(url: URL, headers: Fields, ca: string | null, signal: AbortSignal, body?: string): Promise<IncomingMessage> {
   const trust = ca ? { ca } : {};
   const proxy = proxyFor(url);
   const route = proxy && (await (await import("../net/tunnel.js")).requestThrough(proxy, url, trust));
   return new Promise((done, fail) => {
-    const options = { method: "GET", signal, timeout: idleMs, ...trust, ...route, headers: { ...headers, ...route?.headers } };
+    const options = {
+      method: body === undefined ? "GET" : "PUT",
+      signal,
+      timeout: idleMs,
+      ...trust,
+      ...route,
+      headers: { ...headers, ...route?.headers },
+    };
     const request = (url.protocol === "http:" ? plainRequest : tlsRequest)(url, options, done);
     request.setTimeout(idleMs, () => request.destroy(new Error(`no data for ${idleMs / 1000} s`)));
     request.on("error", fail);
-    request.end();
+    request.end(body);
   });
 }
 
@@ -168,7 +179,7 @@ function parseXml(body: string): S3Document {
 
 const textIn = (element: unknown): string => (typeof element === "string" ? element : "");
 
-function responseError(what: string, answer: IncomingMessage, body: S3Document, stamp: string): S3Failed {
+function responseError(what: string, answer: IncomingMessage, body: S3Document, stamp: string, writing = false): S3Failed {
   const status = answer.statusCode ?? 0;
   const code = textIn(body.Error?.Code);
   const words = [code, textIn(body.Error?.Message).replace(/\.$/, "")].filter(Boolean).join(": ");
@@ -176,7 +187,8 @@ function responseError(what: string, answer: IncomingMessage, body: S3Document, 
   // redirects are not followed: the signature covers host and region, and credentials go to the configured endpoint only
   const region = answer.headers["x-amz-bucket-region"];
   const where = region && status <= 400 ? ` (the bucket is in region ${region})` : "";
-  const hint = adviceFor(status, code);
+  const usual = adviceFor(status, code);
+  const hint = writing && usual === advice.AccessDenied ? "access is denied: grant the credentials s3:PutObject under the prefix" : usual;
   const reason = words || (answer.statusMessage ?? "");
   return new S3Failed(status, code, `${what}: HTTP ${status} ${reason}${clocks}${where}${hint ? `: ${hint}` : ""}`);
 }
@@ -193,6 +205,16 @@ async function textOf(answer: IncomingMessage, place: S3Place, signal: AbortSign
 
 export async function getText(place: S3Place, key: string, signal: AbortSignal): Promise<string> {
   return textOf(await call(place, key, {}, signal), place, signal);
+}
+
+export async function putText(place: S3Place, key: string, text: string, signal: AbortSignal): Promise<void> {
+  const [url, now] = [objectUrl(place, key), new Date()];
+  const headers = await signedHeaders(place, url, {}, now, text);
+  const answer = await send(new URL(url), headers, place.ca, signal, text).catch((cause: Error) => {
+    throw connectionError(place, cause, signal);
+  });
+  const body = await textOf(answer, place, signal);
+  if (answer.statusCode !== 200) throw responseError(`PUT ${url}`, answer, parseXml(body), stampOf(now), true);
 }
 
 /** Streams an object. An interrupted download resumes as long as each attempt makes progress; otherwise it throws S3Failed. */

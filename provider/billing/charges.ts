@@ -11,6 +11,7 @@ export interface Meter {
   readonly description: string;
   /** In FOCUS's unit format: "Hours", "GiB-Hours". */
   readonly unit: string;
+  /** FOCUS requires that meters of one service have the same category. */
   readonly service: string;
   /** FOCUS's ServiceCategory and ServiceSubcategory. */
   readonly category:
@@ -45,7 +46,7 @@ export interface UsageRecord {
   readonly hour: number;
   /** In the meter's unit; see `quantityOf`. */
   readonly quantity: Decimal;
-  /** Figures that are shown but not priced, by FOCUS custom column ("x_Nodes"). */
+  /** Figures that are shown but not priced, by FOCUS custom column ("x_Shard"). */
   readonly extra?: Readonly<Record<string, string | number>>;
 }
 

@@ -53,6 +53,8 @@ const columns: Readonly<Record<string, Column>> = {
   ChargeFrequency: ({ kind }) => (kind === "usage" ? "Usage-Based" : "One-Time"),
   ChargePeriodEnd: ({ period }) => timestamp(period.end),
   ChargePeriodStart: ({ period }) => timestamp(period.start),
+  // The rules for ConsumedQuantity refer to this column, and the validator fails them without it.
+  CommitmentDiscountStatus: none,
   ConsumedQuantity: quantity,
   ConsumedUnit: unit,
   ContractedCost: cost,
@@ -63,6 +65,10 @@ const columns: Readonly<Record<string, Column>> = {
   ListCost: cost,
   ListUnitPrice: price,
   PricingCategory: ofUsage(() => "Standard"),
+  PricingCurrency: ({ currency }) => currency,
+  PricingCurrencyContractedUnitPrice: price,
+  PricingCurrencyEffectiveCost: cost,
+  PricingCurrencyListUnitPrice: price,
   PricingQuantity: quantity,
   PricingUnit: unit,
   ProviderName: provider,
@@ -76,6 +82,8 @@ const columns: Readonly<Record<string, Column>> = {
   ServiceName: ({ meter }) => meter.service,
   ServiceSubcategory: ({ meter }) => meter.category[1],
   SkuId: ofUsage(({ meter }) => meter.id),
+  SkuMeter: ofUsage(({ meter }) => meter.description),
+  SkuPriceDetails: none,
   SkuPriceId: ofUsage(({ meter, pricedFrom }) => `${meter.id}@${timestamp(pricedFrom)}`),
   SubAccountId: ({ resource }) => resource.subAccount?.id,
   SubAccountName: ({ resource }) => resource.subAccount?.name,
@@ -84,8 +92,12 @@ const columns: Readonly<Record<string, Column>> = {
 
 /** The header, then one row for each charge. Each string ends with its line break. */
 export function* focusCsv(charges: Iterable<Charge>, options: FocusOptions): Generator<string> {
-  const custom = options.customColumns ?? [];
-  const cells = [...Object.values(columns), ...custom.map((name) => ofUsage(({ extra }) => extra?.[name]))];
-  yield `${[...Object.keys(columns), ...custom].map(csvText).join(",")}\r\n`;
+  const { customColumns = [] } = options;
+  const written: Readonly<Record<string, Column>> = {
+    ...columns,
+    ...Object.fromEntries(customColumns.map((name) => [name, ofUsage(({ extra }) => extra?.[name])])),
+  };
+  const cells = Object.values(written);
+  yield `${Object.keys(written).map(csvText).join(",")}\r\n`;
   for (const charge of charges) yield `${cells.map((cell) => csvCell(cell(charge, options))).join(",")}\r\n`;
 }

@@ -17,9 +17,6 @@ export interface HostedHour {
   readonly memory_byte_seconds: number;
   /** As provisioned. */
   readonly disk_mib_seconds: number;
-  /** The highest values of the hour; not priced. */
-  readonly nodes?: number;
-  readonly etcd_bytes?: number;
 }
 
 export interface HostedUsage {
@@ -40,12 +37,18 @@ export const hostedMeters = {
   base: { ...compute, id: "base_hour", unit: "Hours", description: "Control plane base price" },
   cpu: { ...compute, id: "cpu_core_hour", unit: "Core-Hours", description: "Control plane CPU used" },
   memory: { ...compute, id: "memory_gib_hour", unit: "GiB-Hours", description: "Control plane memory used" },
-  disk: { service, category: ["Storage", "Block Storage"], id: "disk_gib_hour", unit: "GiB-Hours", description: "etcd volumes" },
+  disk: {
+    service: `${service} storage`,
+    category: ["Storage", "Block Storage"],
+    id: "disk_gib_hour",
+    unit: "GiB-Hours",
+    description: "etcd volumes",
+  },
   limit: { ...compute, cap: "limit", id: "dedicated_member_hour", unit: "Hours", description: "Cap at the price of dedicated machines" },
 } as const satisfies Readonly<Record<string, Meter>>;
 
 /** The custom columns that `hostedRecords` fills. */
-export const hostedColumns = ["x_Shard", "x_FreeSeconds", "x_GapSeconds", "x_Nodes", "x_EtcdBytes"] as const;
+export const hostedColumns = ["x_Shard", "x_FreeSeconds", "x_GapSeconds"] as const;
 
 /** `owner` replaces what the shard knows of the resource, such as its account. */
 export function* hostedRecords(usage: HostedUsage, owner: Partial<BilledResource> = {}): Generator<UsageRecord> {
@@ -55,13 +58,7 @@ export function* hostedRecords(usage: HostedUsage, owner: Partial<BilledResource
     const used = usage.hours[start] as HostedHour;
     const common = { resource, hour: Date.parse(start), extra: shard };
     // only on the base row, so that a column's sum counts each hour once
-    const extra = {
-      ...shard,
-      x_FreeSeconds: used.free_seconds,
-      x_GapSeconds: used.gap_seconds,
-      ...(used.nodes !== undefined && { x_Nodes: used.nodes }),
-      ...(used.etcd_bytes !== undefined && { x_EtcdBytes: used.etcd_bytes }),
-    };
+    const extra = { ...shard, x_FreeSeconds: used.free_seconds, x_GapSeconds: used.gap_seconds };
     yield { ...common, meter: hostedMeters.base, quantity: quantityOf(used.seconds, 3600), extra };
     yield { ...common, meter: hostedMeters.cpu, quantity: quantityOf(used.cpu_milliseconds, 3_600_000) };
     yield { ...common, meter: hostedMeters.memory, quantity: quantityOf(used.memory_byte_seconds, 3600 * 2 ** 30) };

@@ -23,6 +23,8 @@ export interface ShardSettings {
   readonly cidr: string;
   /** The port of the management cluster's API servers. */
   readonly api_port: number;
+  /** The input of `parsePricing`. Absent without prices. */
+  readonly pricing?: readonly object[];
 }
 
 /** Marks the ConfigMaps with settings, so that one list finds all shards of a management cluster. */

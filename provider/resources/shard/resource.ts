@@ -6,6 +6,8 @@ import { waitOptions } from "../../cluster/membership/operation.js";
 import { isNewerKit } from "../../cluster/shard/admission.js";
 import { readShard } from "../../cluster/shard/settings.js";
 import { readApiPort, shardObjects, storageProblem } from "../../cluster/shard/shard-objects.js";
+import { targetIn } from "../../cluster/usage/attributes.js";
+import { isMeterCurrent, meterObjects, removeMeter } from "../../cluster/usage/deploy.js";
 import { keyOf } from "../../kube/object.js";
 import { describeFailure, type Failure, type Outcome, ok } from "../../kube/outcome.js";
 import { done, type PollResult, poll } from "../../kube/poll.js";
@@ -16,8 +18,10 @@ import { version } from "../../version.js";
 import { accessFrom } from "../shared/access.js";
 import { badTimeouts, isObject, text, texts, timeoutMs } from "../shared/decode.js";
 import { badTimeout, capital } from "../shared/messages.js";
+import { programText } from "../shared/programs.js";
 import { clusterClient, operationOptions } from "../shared/session.js";
 import { managementUnreadable, newerShardError } from "./messages.js";
+import { meteringProblems } from "./metering.js";
 import { settingsOf, shardSchema, shardTimeouts } from "./schema.js";
 import { changingShards, type Host, plannedTenantsRefusal, tenantsRefusal } from "./tenants.js";
 
@@ -42,7 +46,8 @@ async function apply({ prior, planned }: ApplyRequest, context: Context, verb: "
     if (stored.ok && stored.value && isNewerKit(stored.value.kit_version, version))
       return ok(done([newerShardError(name, stored.value.kit_version)]));
     const settings = settingsOf(planned, port.value);
-    for (const object of shardObjects(settings)) {
+    const meter = meterObjects(name, await programText("meter", context), targetIn(planned));
+    for (const object of [...shardObjects(settings), ...meter]) {
       const applied = await client.apply(object, call);
       if (!applied.ok) return applied;
     }
@@ -74,6 +79,7 @@ export const honestShard: Resource = {
     });
     return [
       ...problems.map((one) => error("invalid-value", `Invalid value for ${one.path[0]}`, `${wordProblem(one)}.`, one.path.slice(0, 1))),
+      ...meteringProblems(config),
       ...badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
     ];
   },
@@ -99,7 +105,12 @@ export const honestShard: Resource = {
     if (!stored.ok && stored.failure.kind !== "status")
       return { state, diagnostics: [managementUnreadable(name, access.endpoint, stored.failure)] };
     const found = stored.ok ? stored.value : undefined;
-    const inSync = found !== undefined && canonicalJson(found) === canonicalJson(settingsOf(state, found.api_port));
+    const meter = await isMeterCurrent(clusterClient(context, access), name, await programText("meter", context), {
+      signal: context.signal,
+      timeoutMs: 5_000,
+    });
+    if (!meter.ok) return { state, diagnostics: [managementUnreadable(name, access.endpoint, meter.failure)] };
+    const inSync = meter.value && found !== undefined && canonicalJson(found) === canonicalJson(settingsOf(state, found.api_port));
     return { state: { ...state, in_sync: inSync, platform_version: found?.kit_version ?? state.platform_version ?? null } };
   },
 
@@ -114,6 +125,12 @@ export const honestShard: Resource = {
       };
     if (!refused.ok) return { state: prior, diagnostics: [failedError(prior, "delete", refused.failure)] };
     if (refused.value.length > 0) return { state: prior, diagnostics: refused.value };
+    const removed = await removeMeter(
+      client,
+      name,
+      operationOptions(context, timeoutMs(prior, "delete", shardTimeouts.delete), { shard: name }),
+    );
+    if (!removed.ok) return { state: prior, diagnostics: [failedError(prior, "delete", removed.failure)] };
     for (const key of shardObjects(settingsOf(prior, 0)).map(keyOf).toReversed()) {
       const deleted = await client.delete(key, { signal: context.signal });
       if (!deleted.ok) return { state: prior, diagnostics: [failedError(prior, "delete", deleted.failure)] };

@@ -1,11 +1,13 @@
 // Attributes of honest_shard and their decoded form.
 import { maxSlots } from "../../../constructs/spec/hosted-names.js";
 import type { ShardSettings, ShardState } from "../../cluster/shard/settings.js";
+import { pricingIn } from "../../cluster/usage/attributes.js";
 import type { Attribute, Schema } from "../../terraform/framework/schema.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { version } from "../../version.js";
 import { accessAttribute, accessAttributes } from "../shared/access.js";
 import { text, textMap, texts, timeoutsAttribute } from "../shared/decode.js";
+import { meteringAttributes } from "./metering.js";
 
 type Attributes = Readonly<Record<string, Attribute>>;
 
@@ -81,6 +83,7 @@ export const shardSchema: Schema = {
       description:
         '"open" takes new clusters; "closed" does not; "draining" is closed and marked to be emptied. Default open. Updated in place.',
     },
+    ...meteringAttributes,
     timeouts: timeoutsAttribute(shardTimeouts),
     id: { type: "string", computed: true, description: "The shard's name." },
     platform_version: { type: "string", computed: true, description: "Version of honest-paas that last changed the shard." },
@@ -111,4 +114,5 @@ export const settingsOf = (shard: ObjectValue, apiPort: number): ShardSettings =
   egress_cidrs: texts(shard.egress_cidrs),
   cidr: String((shard.gateway as ObjectValue).cidr),
   api_port: apiPort,
+  ...(pricingIn(shard).length > 0 && { pricing: pricingIn(shard) }),
 });

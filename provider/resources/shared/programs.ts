@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Context } from "../../terraform/framework/resource.js";
 
-export type ProgramName = "manager" | "csi-node" | "local-api";
+export type ProgramName = "manager" | "meter" | "csi-node" | "local-api";
 
 /** The bundle is served.cjs. A test that runs the sources uses the last build. */
 const folder = (): string => (__filename.endsWith(".cjs") ? __dirname : join(__dirname, "../../../dist/provider/lib"));
