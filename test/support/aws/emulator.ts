@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, request } from "node:http";
 import { resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { vi } from "vitest";
+import { eventually } from "../demo-project.js";
 import { freePort } from "../free-port.js";
 
 const versions = { ec2: "2016-11-15", elasticloadbalancing: "2015-12-01", iam: "2010-05-08" } as const;
@@ -81,7 +81,7 @@ export async function startEmulator(region: string): Promise<Emulator> {
   };
   try {
     // the first start installs it
-    await vi.waitFor(() => emulator.ask("ec2", { Action: "DescribeVpcs" }, "vpcId"), { timeout: 300_000, interval: 1000 });
+    await eventually("moto answers", 300, () => emulator.ask("ec2", { Action: "DescribeVpcs" }, "vpcId"));
   } catch (cause) {
     await emulator.close();
     throw new Error(`moto does not answer: ${said}`, { cause });
