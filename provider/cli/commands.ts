@@ -10,6 +10,7 @@ import { imageBuild } from "./image.js";
 import { providerInstall } from "./install.js";
 import { credential, kubeconfig } from "./kubeconfig/command.js";
 import { oidcCredential } from "./kubeconfig/oidc.js";
+import { login } from "./login/command.js";
 import { mirrorBuild, mirrorServe, mirrorVerify } from "./mirror.js";
 import { serveCommands } from "./serve/command.js";
 import { smoke } from "./smoke/command.js";
@@ -37,6 +38,7 @@ export const commands: readonly Command[] = [
   mirrorVerify,
   imageBuild,
   ...serveCommands,
+  login,
   doctor,
   credential,
   oidcCredential,

@@ -78,7 +78,7 @@ export function oidcUser(state: State, cluster: string, flags: FlagValues): { re
   return { user: `oidc-${issuer.name}`, entry };
 }
 
-function openBrowser(url: string, { env }: Io): void {
+export function openBrowser(url: string, { env }: Io): void {
   const child = spawn(env.BROWSER || (process.platform === "darwin" ? "open" : "xdg-open"), [url], { stdio: "ignore", detached: true });
   // Without a browser, the person opens the printed URL.
   child.on("error", () => undefined).unref();

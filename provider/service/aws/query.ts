@@ -35,11 +35,17 @@ const roleView = (account: Principal & { readonly createdAt: Date }): Json => ({
   AssumeRolePolicyDocument: encodeURIComponent('{"Version":"2012-10-17","Statement":[]}'),
 });
 
-async function assumeRole(call: QueryCall): Promise<Json> {
-  const { form, key, service, requestId } = call;
+/** The parameters that AssumeRole and AssumeRoleWithWebIdentity share. */
+export function roleRequest(form: URLSearchParams): { readonly arn: string; readonly seconds: number } {
   const [arn, seconds] = [form.get("RoleArn") ?? "", Number(form.get("DurationSeconds") ?? 3_600)];
   if (!(Number.isInteger(seconds) && seconds >= 900 && seconds <= 43_200)) throw validation("DurationSeconds: allowed are 900 to 43200.");
   if ([...form.keys()].some((name) => name.startsWith("Policy"))) throw validation("Policy: session policies are not supported.");
+  return { arn, seconds };
+}
+
+async function assumeRole(call: QueryCall): Promise<Json> {
+  const { form, key, service, requestId } = call;
+  const { arn, seconds } = roleRequest(form);
   const account = (await serviceAccounts(call)).find((one) => principalArn(one) === arn);
   // A temporary key must not be able to extend its own life.
   const expiresAt = new Date(Math.min(Date.now() + seconds * 1_000, key.expiresAt?.getTime() ?? Number.POSITIVE_INFINITY));

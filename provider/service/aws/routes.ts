@@ -2,6 +2,8 @@
 import { randomUUID } from "node:crypto";
 import type { HttpBindings } from "@hono/node-server";
 import { type Context, Hono } from "hono";
+import type { IssuerClients } from "../auth/issuer-client.js";
+import { assumeWithToken, webIdentityOperation } from "../auth/web-identity.js";
 import { Scope } from "../clusters/scope.js";
 import type { Service } from "../clusters/service.js";
 import { transact } from "../clusters/transact.js";
@@ -18,7 +20,7 @@ import { type Inputs, routes } from "./gen/eks.js";
 import { inputOf } from "./input.js";
 import type { Operation } from "./operation.js";
 import { Pager } from "./paging.js";
-import { queryAnswer, queryError, queryServices } from "./query.js";
+import { queryAnswer, queryError, queryServices, roleRequest } from "./query.js";
 import { claimInHeaders, type RawRequest, unauthenticated, type Verifier, verify } from "./signature.js";
 
 type Http = Context<{ Bindings: HttpBindings }>;
@@ -40,7 +42,7 @@ function targetOf(input: Json): string {
   return [name, clusterName, nodegroupName, addonName, principalArn, resourceArn].filter((part) => part !== undefined).join("/");
 }
 
-export function awsRoutes(service: Service, verifier: Verifier, limits: Limits): Hono<{ Bindings: HttpBindings }> {
+export function awsRoutes(service: Service, verifier: Verifier, limits: Limits, issuers: IssuerClients): Hono<{ Bindings: HttpBindings }> {
   const { db, log, metrics, region, webhook } = service;
 
   async function eks(name: keyof Inputs, http: Http, request: RawRequest, key: KnownKey, requestId: string): Promise<Json> {
@@ -87,6 +89,14 @@ export function awsRoutes(service: Service, verifier: Verifier, limits: Limits):
     const [path = "", ...search] = (incoming.url ?? "").split("?");
     const body = await readBody(incoming, bodyLimit);
     const request = { method: incoming.method ?? "", path, query: new URLSearchParams(search.join("?")), headers: incoming.headers, body };
+    const form = path === "/" ? new URLSearchParams(body.toString()) : undefined;
+    // The one operation whose caller has no key yet.
+    if (form?.get("Action") === webIdentityOperation) {
+      Object.assign(exchange, { api: "sts", operation: webIdentityOperation });
+      const { requestId } = exchange;
+      const asked = { ...roleRequest(form), token: form.get("WebIdentityToken")?.trim() ?? "", requestId };
+      return queryAnswer("sts", webIdentityOperation, await assumeWithToken(service, issuers, limits, asked), requestId);
+    }
     const claim = claimInHeaders(request);
     if (path === "/" && Object.hasOwn(queryServices, claim.service)) exchange.api = claim.service;
     if (claim.service !== exchange.api)
@@ -119,13 +129,7 @@ export function awsRoutes(service: Service, verifier: Verifier, limits: Limits):
     try {
       return respond(200, await answer(name, http, exchange));
     } catch (thrown) {
-      const counted = thrown instanceof Refusal && thrown.kind === "unauthenticated";
-      const cause = counted
-        ? await limits.failure(address).then(
-            () => thrown,
-            (throttled: unknown) => throttled,
-          )
-        : thrown;
+      const cause = thrown instanceof Refusal && thrown.kind === "unauthenticated" ? await limits.counted(address, thrown) : thrown;
       const error = awsErrorOf(cause, exchange.operation, requestId);
       const body = exchange.api === "eks" ? JSON.stringify({ message: error.message }) : queryError(exchange.api, error, requestId);
       const detail = error.status >= 500 && cause instanceof Error ? { detail: error.status === 500 ? cause.stack : cause.message } : {};

@@ -24,6 +24,8 @@ const projectActions = {
   "assume-role": ["admin"],
   /** Create and delete service accounts and their keys, and revoke anyone's keys. */
   "change-keys": ["admin"],
+  /** Delete the project's network, and create it again. */
+  "change-network": ["admin"],
   /** Export or detach a cluster. Its state holds the cluster's CAs. */
   "export-clusters": ["owner"],
 } as const satisfies Record<string, readonly AnyRole[]>;

@@ -4,6 +4,8 @@ import type { HttpBindings } from "@hono/node-server";
 import { Hono } from "hono";
 import { UserError } from "../../base/user-error.js";
 import { apiRoutes } from "../api/app.js";
+import { IssuerClients } from "../auth/issuer-client.js";
+import { authRoutes } from "../auth/routes.js";
 import { authenticatorRoutes } from "../aws/authenticator.js";
 import { awsRoutes } from "../aws/routes.js";
 import { createMetrics } from "../clusters/metrics.js";
@@ -78,9 +80,11 @@ export async function startService(options: ProcessOptions): Promise<Started> {
       const stopping = new AbortController();
       listeners.push({ close: async () => stopping.abort() });
       app.route("/api/v1", apiRoutes(service, verifier.findKey, limits, stopping.signal));
+      const issuers = new IssuerClients();
+      app.route("/auth", authRoutes(service, issuers, limits, api.secure));
       app.route("/console", consoleRoutes(service, api.secure));
       // Last, because it answers every other path.
-      app.route("/", awsRoutes(service, verifier, limits));
+      app.route("/", awsRoutes(service, verifier, limits, issuers));
 
       const reviews = authenticatorRoutes(service, verifier);
       listeners.push(listenOnGateways({ db, log, app: reviews, authority, port: authenticator.port }));

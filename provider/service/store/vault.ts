@@ -43,7 +43,7 @@ export class Vault {
 
   /** Fails if the key file does not belong to this database. */
   async open(db: Database): Promise<Cipher> {
-    await this.createKey(db, serviceScope);
+    if (!this.ciphers.has(serviceScope)) await this.createKey(db, serviceScope);
     return this.cipher(db, serviceScope);
   }
 

@@ -32,4 +32,12 @@ export class Limits {
   failure(address: string): Promise<void> {
     return this.consume(`failures/${address}`, failuresPerWindow, "failed authentications from one address");
   }
+
+  /** Counts `refusal` as a failure. Returns it, or the refusal of a flood. */
+  counted(address: string, refusal: Refusal): Promise<unknown> {
+    return this.failure(address).then(
+      () => refusal,
+      (throttled: unknown) => throttled,
+    );
+  }
 }
