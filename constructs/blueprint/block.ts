@@ -103,6 +103,21 @@ export interface MachineBlock extends Common {
   readonly extraDisks: readonly ExtraDisk[];
 }
 
+/** The management nodes through which a load balancer reaches the members in one shard. */
+export interface Gateway {
+  readonly shard: string;
+  /** Name of the honest_hosted_slot, which has the ports. */
+  readonly slot: string;
+  readonly addresses: readonly string[];
+  readonly cidr: string;
+  readonly networkId: string | null;
+  readonly subnetId: string | null;
+  /** Name of the management cluster. */
+  readonly cluster: string | null;
+  /** Letters of the members that need a listener for etcd peers; empty outside a migration. */
+  readonly peers: readonly string[];
+}
+
 export interface BalancerBlock extends Common {
   readonly kind: "balancer";
   /** The subnet of the first control plane node; `places` lists all subnets. */
@@ -113,6 +128,8 @@ export interface BalancerBlock extends Common {
   readonly port: number;
   /** Node name to "address:port". The addresses are fixed, so the load balancer depends on no machine. */
   readonly backends: Readonly<Record<string, string>>;
+  /** Absent unless a control plane is hosted. iaas/gateway-routes.ts derives the listeners and backends. */
+  readonly gateways?: readonly Gateway[];
   /** IDs of its public address blocks; empty for a private endpoint. */
   readonly publicAddresses: readonly string[];
 }

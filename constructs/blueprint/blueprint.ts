@@ -1,6 +1,7 @@
 // The blueprint: a cloud-neutral description of everything that a cluster consists of. Pure data, produced by build().
 import type { Cni } from "../spec/pod-networks.js";
 import type { Block } from "./block.js";
+import type { HostedControlPlane } from "./hosted.js";
 import type { MachineSpec } from "./machine-spec.js";
 import type { Letter } from "./names.js";
 import type { MachinePool } from "./pool.js";
@@ -135,8 +136,10 @@ export interface Blueprint {
     readonly defaultClass: boolean;
     readonly volumeType: string | null;
   } | null;
-  /** Sorted by letter. */
+  /** Sorted by letter. Empty if the control plane is hosted and not migrating from machines. */
   readonly controlPlanes: readonly ControlPlane[];
+  /** Empty if the control plane is dedicated and not migrating from a shard. */
+  readonly hosted: readonly HostedControlPlane[];
   /** Sorted by name. */
   readonly groups: readonly NodeGroup[];
   /** In dependency order: a block refers only to earlier blocks. */

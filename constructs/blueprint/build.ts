@@ -4,9 +4,11 @@ import type { Block } from "./block.js";
 import type { Blueprint } from "./blueprint.js";
 import { buildControlPlanes } from "./control-plane.js";
 import { firewall } from "./firewall.js";
+import { gatewayOf, hostedControlPlanes } from "./hosted.js";
 import { apiPort, endpointName } from "./names.js";
 import { balancerId, layoutOf, networkId } from "./network.js";
 import { buildNodeGroup } from "./node-group.js";
+import { zoneOf } from "./spread.js";
 
 function sourceOf({ restore }: ClusterSpec): Blueprint["restore"] {
   if (restore === null || restore.url === null || restore.not_after === null) return null;
@@ -30,9 +32,8 @@ export function build(spec: ClusterSpec): Blueprint {
   const layout = layoutOf(spec);
   const control = buildControlPlanes(spec, layout);
   // Certificates include one endpoint address: the one in the first control plane node's zone.
-  const [first] = control.members;
-  if (!first) throw new TypeError("validated spec has no control plane node");
-  const { subnet, endpoint: address } = layout.placeIn(first.zone);
+  const { subnet, endpoint: address } = layout.placeIn(zoneOf(spec.control_plane.zones, 0));
+  const hosted = hostedControlPlanes(spec);
   const groups = Object.keys(spec.node_groups)
     .sort()
     .map((name) => buildNodeGroup(spec, name, layout));
@@ -48,6 +49,7 @@ export function build(spec: ClusterSpec): Blueprint {
       places: layout.places,
       port: apiPort,
       backends: Object.fromEntries(control.members.map((member) => [member.name, `${member.address}:${apiPort}`])),
+      ...(hosted.length > 0 ? { gateways: hosted.map((one) => gatewayOf(one, spec.control_plane.move !== null)) } : {}),
       publicAddresses: layout.publicAddresses,
     },
   ];
@@ -86,6 +88,7 @@ export function build(spec: ClusterSpec): Blueprint {
     selfHeal: spec.control_plane.self_heal,
     integration: integrationOf(spec),
     controlPlanes: control.members,
+    hosted,
     groups: groups.map((one) => one.group),
     blocks: [...shared, ...control.blocks, ...groups.flatMap((one) => one.blocks)],
   };

@@ -1,6 +1,7 @@
 // Control plane nodes: a fixed address, an etcd disk and a machine for each letter. All are equal; there is no primary.
 
 import type { ClusterSpec } from "../spec/gen/spec.js";
+import { hasMachines } from "../spec/hosted.js";
 import { asText } from "../spec/reference.js";
 import type { Block } from "./block.js";
 import type { ControlPlane } from "./blueprint.js";
@@ -13,16 +14,25 @@ import { zoneOf } from "./spread.js";
 
 export const controlPlaneTaint = "node-role.kubernetes.io/control-plane:NoSchedule";
 
+export const controlPlaneFlags = ({
+  control_plane,
+  kubernetes_network_config: networks,
+}: ClusterSpec): Readonly<Record<string, string>> => ({
+  "kube-controller-manager.node-cidr-mask-size": asText(networks.node_cidr_mask),
+  ...control_plane.component_flags,
+});
+
 export function buildControlPlanes(
   spec: ClusterSpec,
   layout: Layout,
 ): { readonly members: readonly ControlPlane[]; readonly blocks: readonly Block[] } {
-  const built = letters.slice(0, spec.control_plane.replicas).map((letter, n) => buildOne(spec, layout, letter, n));
+  const count = hasMachines(spec.control_plane) ? spec.control_plane.replicas : 0;
+  const built = letters.slice(0, count).map((letter, n) => buildOne(spec, layout, letter, n));
   return { members: built.map((one) => one.member), blocks: built.flatMap((one) => one.blocks) };
 }
 
 function buildOne(spec: ClusterSpec, layout: Layout, letter: Letter, n: number): { member: ControlPlane; blocks: readonly Block[] } {
-  const { control_plane: wanted, kubernetes_network_config: networks } = spec;
+  const { control_plane: wanted } = spec;
   const id = controlPlaneId(letter);
   const name = controlPlaneName(spec.name, letter);
   const zone = zoneOf(wanted.zones, n);
@@ -34,7 +44,7 @@ function buildOne(spec: ClusterSpec, layout: Layout, letter: Letter, n: number):
     name,
     role: "control-plane",
     version: spec.version,
-    flags: { "kube-controller-manager.node-cidr-mask-size": asText(networks.node_cidr_mask), ...wanted.component_flags },
+    flags: controlPlaneFlags(spec),
     instanceType: wanted.instance_type,
     image: wanted.image,
     diskGib: wanted.disk_size,

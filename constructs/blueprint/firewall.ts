@@ -5,6 +5,7 @@ import type { ClusterSpec } from "../spec/gen/spec.js";
 import { type ChartCni, isChartCni } from "../spec/pod-networks.js";
 import { hasReference } from "../spec/reference.js";
 import type { FirewallBlock } from "./block.js";
+import { hostedRows } from "./hosted.js";
 import { apiPort } from "./names.js";
 import { nodePortRows } from "./node-ports.js";
 
@@ -188,6 +189,7 @@ export function firewallRows(spec: ClusterSpec): readonly Row[] {
     ...outRows(spec),
     ...ownRows(spec),
     ...nodePortRows(spec),
+    ...hostedRows(spec),
   ];
   const first = new Map(rows.toReversed().map((row) => [opened(row), row]));
   return rows.filter((row) => first.get(opened(row)) === row);

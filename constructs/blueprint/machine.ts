@@ -75,7 +75,7 @@ function caGenerationOf({ certificates: { rotation } }: ClusterSpec): number {
  * Loopback (for published ports), the host of access.endpoint and the user's names, sorted. A public address that the cloud assigns is
  * not included: clients verify the API's internal DNS name instead.
  */
-function certNames({ access: { endpoint, cert_names } }: ClusterSpec): readonly string[] {
+export function certNames({ access: { endpoint, cert_names } }: ClusterSpec): readonly string[] {
   const hosts = endpoint === null ? [] : [hostOf(endpoint)];
   return sortedSet(["127.0.0.1", "localhost", ...hosts, ...cert_names]);
 }

@@ -102,7 +102,10 @@ export class Cluster extends Construct implements ICluster {
       addressOf: (resource) => this.element(resource).address,
       cost: this.model.spec.pricing && (() => this.estimatedMonthlyCost),
       issuer: this.oidcIssuer,
-      boots: () => [...this.model.all.values()].filter((r) => ["honest_boot", "honest_machine_pool"].includes(r.type)).map((r) => r.name),
+      boots: () =>
+        [...this.model.all.values()]
+          .filter((r) => ["honest_boot", "honest_machine_pool", "honest_hosted_control_plane"].includes(r.type))
+          .map((r) => r.name),
     });
   }
 

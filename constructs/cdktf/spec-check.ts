@@ -1,5 +1,6 @@
 // Adds the honest_spec data sources, which validate what synth could not: the values of references.
 import { type Args, present, type VendorResource } from "../iaas/resource.js";
+import { withoutShards } from "../spec/hosted.js";
 import { poolName } from "../spec/original-name.js";
 import { computed, holdsReference, isReference } from "../spec/reference.js";
 import { secretFields } from "../spec/secrets.js";
@@ -37,7 +38,8 @@ export function withSpecChecks(resources: readonly VendorResource[], input: Json
   if (!holdsReference(input)) return resources;
   // honest_addon validates its own arguments, which may depend on the cluster.
   const { addons: _addons, node_groups: groups = {}, ...cluster } = input;
-  const { backup: _, restore: __, access_config: ___, ...shared } = cluster;
+  const { backup: _, restore: __, access_config: ___, ...rest } = cluster;
+  const shared = withoutShards(rest);
   const parts: readonly (readonly [pool: string, name: string, input: Json])[] = [
     ["cp", "spec/cluster", cluster],
     ...Object.entries(groups ?? {}).map(
@@ -51,6 +53,7 @@ export function withSpecChecks(resources: readonly VendorResource[], input: Json
     }),
   );
   const waiting = resources.map((resource) => {
+    if (resource.type === "honest_hosted_slot" && checks.has("cp")) return { ...resource, dependsOn: ["spec/cluster"] };
     const check = ["honest_boot", "honest_machine_pool"].includes(resource.type)
       ? checks.get(/^(cp|group\/[^/]+)\//.exec(resource.name)?.[1] ?? "")
       : undefined;

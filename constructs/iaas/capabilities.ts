@@ -3,11 +3,13 @@
 import { build } from "../blueprint/build.js";
 import { certainProblems } from "../spec/deferred.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
+import { hasMachines } from "../spec/hosted.js";
 import type { Problem } from "../spec/problem.js";
 import { hasReference } from "../spec/reference.js";
 import { isAutoscaled } from "../spec/rules/autoscaling.js";
 import { literalSecrets } from "../spec/secrets.js";
 import { warnings } from "../spec/warnings.js";
+import { hostedProblems } from "./hosted-support.js";
 import { mapCluster } from "./map.js";
 import type { Mapping } from "./mapping.js";
 import { nameProblems } from "./names.js";
@@ -23,6 +25,7 @@ export function unhonoured(spec: ClusterSpec, mapping: Mapping): readonly Proble
       ? [cannot(mapping, ["autoscaler"], undefined, "remove it, and autoscaling from the node groups", "has no autoscaling")]
       : []),
     ...integration(spec, mapping),
+    ...hostedProblems(spec, mapping),
     ...(mapping.check?.(spec) ?? []),
   ];
   const certain = certainProblems(found, spec);
@@ -200,7 +203,7 @@ function machines(spec: ClusterSpec, mapping: Mapping): readonly Problem[] {
     ...given(["control_plane", "disk_size"], control.disk_size, limits.rootDisk, refusals.rootDisk),
     ...given(["control_plane", "etcd_volume", "type"], control.etcd_volume.type, limits.diskTypes, refusals.diskType),
     ...given(["control_plane", "etcd_volume", "iops"], control.etcd_volume.iops, limits.diskIops, refusals.diskIops),
-    ...machineType(control.instance_type, ["control_plane", "instance_type"], mapping),
+    ...(hasMachines(control) ? machineType(control.instance_type, ["control_plane", "instance_type"], mapping) : []),
     ...Object.entries(node_groups).flatMap(([group, of]) => {
       const path = ["node_groups", group];
       return [

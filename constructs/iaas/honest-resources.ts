@@ -58,7 +58,11 @@ export const pki = ({ spec, blueprint: { cluster, endpoint, certificates, protec
 });
 
 const rosterOf = (members: readonly Member[]): Args => compactRoster(members.map((member) => member.name));
-const controlPlaneNames = (blueprint: Blueprint): readonly string[] => blueprint.controlPlanes.map((member) => member.name);
+/** A worker waits for the versions of these. During a migration, a control plane machine still has the other machines as its peers. */
+function controlPlaneNames({ controlPlanes, hosted }: Blueprint, { role }: Member): readonly string[] {
+  const target = role === "worker" ? hosted.find(({ isTarget }) => isTarget) : undefined;
+  return (target?.members ?? controlPlanes).map(({ name }) => name);
+}
 const controlPlaneAddresses = (blueprint: Blueprint): Args =>
   Object.fromEntries(blueprint.controlPlanes.map((member) => [member.name, member.address]));
 
@@ -101,7 +105,7 @@ function boot(place: Place, member: Member, rollout: RolloutArgs): VendorResourc
       late: { endpoint_address: member.endpointAddress, pki: ref(pkiName, "bundle"), ...rollout.late },
       born: ref(pkiName, "born"),
       retired: retired(blueprint),
-      members: controlPlaneNames(blueprint),
+      members: controlPlaneNames(blueprint, member),
       roster: rollout.roster,
       // The boot stage adds the control plane taint. With a duplicate, kubelet would fail to register.
       taints: member.role === "worker" ? member.taints : [],
@@ -181,7 +185,7 @@ function node(place: Place, member: Member, address: Arg): VendorResource {
       boot_stage: ref(bootName(member), "boot_stage"),
       ...(member.spec.restore ? { etcd_number: ref(bootName(member), "etcd_number") } : {}),
       address,
-      members: controlPlaneNames(blueprint),
+      members: controlPlaneNames(blueprint, member),
       labels: nodeLabels(blueprint, member),
       taints: member.taints,
       token_seed: ref(pkiName, "token_seed"),
@@ -215,7 +219,7 @@ export function workerNode(
   };
 }
 
-function backup({ backup: { target, ...rest } }: Blueprint): Args {
+export function backupArgs({ backup: { target, ...rest } }: Blueprint): Args {
   return present({ ...rest, target: target && { ...target, s3: present({ ...target.s3 }) } });
 }
 
@@ -256,7 +260,7 @@ export function barrier(place: Place, everything: readonly string[], parts: Args
       ...(blueprint.restoreNumber !== 0 ? { restore_number: blueprint.restoreNumber } : {}),
       certificate_lifetime: blueprint.certificates.lifetime,
       certificate_renew_before: blueprint.certificates.renewBefore,
-      backup: backup(blueprint),
+      backup: backupArgs(blueprint),
       self_heal: blueprint.selfHeal,
       ...present({ release_channel: place.spec.upgrade_policy.release_channel }),
       ...(blueprint.adminGroups.length > 0 ? { admin_groups: [...blueprint.adminGroups] } : {}),

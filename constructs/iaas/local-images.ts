@@ -12,6 +12,7 @@ const name = "shared/images";
 const wantedImages = (spec: ClusterSpec): readonly string[] => [
   ...(spec.iaas.local?.images ?? []),
   ...managerImages(spec),
+  ...(spec.control_plane.hosted === null ? [] : ["konnectivity-agent"]),
   ...catalogueImages(spec),
 ];
 

@@ -1,16 +1,28 @@
 // The local cloud: containers on a Docker Engine. Each block maps to at most one resource, because a Docker network needs no separate
 // subnet, is closed to the outside, and needs no address reservations.
 
+import type { BalancerBlock } from "../blueprint/block.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
+import { apiBackends, type GatewayBackend, gatewayListeners } from "./gateway-routes.js";
 import { apiAccess, apiResources } from "./local-api.js";
 import { afterImages, imageResources } from "./local-images.js";
 import type { Mapping } from "./mapping.js";
-import { present, ref } from "./resource.js";
+import { type Args, present, ref, text } from "./resource.js";
 import { privateAccessOpen } from "./unenforced.js";
 
 function settings(spec: ClusterSpec) {
   if (!spec.iaas.local) throw new TypeError("the local mapping was given a spec for another cloud");
   return spec.iaas.local;
+}
+
+const targets = (backends: readonly GatewayBackend[]): Args =>
+  Object.fromEntries(backends.map(({ name, address, port }) => [name, text(address, ":", port)]));
+
+/** The load balancer joins the management networks, and is the only link between them and the cluster's. */
+function gatewayArgs(block: BalancerBlock): Args {
+  if (block.gateways === undefined) return {};
+  const listeners = gatewayListeners(block).map(({ name, port, backends }) => [name, { port, backends: targets(backends) }]);
+  return { listeners: Object.fromEntries(listeners), other_network_ids: block.gateways.map(({ networkId }) => networkId) };
 }
 
 /** The mapping for `iaas.local`: machines are containers on a Docker Engine. */
@@ -34,6 +46,7 @@ export const local: Mapping = {
     podTraffic: "routed",
     publicAddresses: "none",
     tags: null,
+    hosted: { gatewayNeeds: ["network_id"], sameNetwork: false, moves: true },
     instanceType: {
       pattern: /^(local\.cpu\d+(\.\d+)?\.mem\d+|\d+(\.\d+)?x\d+)$/,
       allowed: '"local.cpu<CPUS>.mem<MiB>" or "<CPUS>x<MiB>", for example "local.cpu2.mem2048"',
@@ -112,7 +125,8 @@ export const local: Mapping = {
             address: block.address,
             image: spec.control_plane.image,
             port: block.port,
-            backends: block.backends,
+            backends: { ...block.backends, ...targets(apiBackends(block)) },
+            ...gatewayArgs(block),
             published_port,
             published_address,
           },

@@ -19,6 +19,7 @@ import {
   workerBootIn,
   workerNode,
 } from "./honest-resources.js";
+import { hostedBarrierArgs, hostedResources } from "./hosted-resources.js";
 import { poolResources } from "./machine-pool.js";
 import type { Context, Mapping } from "./mapping.js";
 import { type Arg, ref, type VendorResource } from "./resource.js";
@@ -44,6 +45,7 @@ export function mapCluster(spec: ClusterSpec, blueprint: Blueprint, mapping: Map
   const madeFor = new Map(mapped.map(({ block, made }) => [block.id, made]));
   const besides = ({ machine }: Member): readonly string[] =>
     (madeFor.get(machine) ?? []).map(({ name }) => name).filter((name) => name !== machine);
+  const hosted = hostedResources(place);
   const own: readonly VendorResource[] = [
     pki(place),
     ...blueprint.controlPlanes.flatMap((member: ControlPlane) => [
@@ -54,13 +56,17 @@ export function mapCluster(spec: ClusterSpec, blueprint: Blueprint, mapping: Map
       const workerBoot = workerBootIn(place, group);
       return group.workers.flatMap((member) => [workerBoot(member), workerNode(place, group, member, besides(member))]);
     }),
-    ...pools.map(({ pool }) => pool),
+    ...hosted,
+    // Without control plane nodes, nothing else keeps the API reachable until the pool's machines are deleted.
+    ...pools.map(({ pool }) =>
+      hosted.length === 0 ? pool : { ...pool, dependsOn: [...(pool.dependsOn ?? []), ...way, ...hosted.map(({ name }) => name)] },
+    ),
   ];
   const before = [...blocks, ...own];
   const last = barrier(
     place,
     before.map((resource) => resource.name),
-    partArgs({ ...place, mapping, context }),
+    { ...partArgs({ ...place, mapping, context }), ...hostedBarrierArgs(place) },
   );
   const standIn = mapping.standIn ?? ((resource: VendorResource) => resource);
   return [...blocks, ...[...own, last, ...addonResources(place), ...devicePlugins(place)].map(standIn)];

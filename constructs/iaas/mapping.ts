@@ -35,6 +35,15 @@ export interface Limits {
   readonly balancerDetectionSeconds?: number;
   /** Whether control plane nodes can sign S3 requests with an IAM role (backup.target.s3.instance_profile). @default false */
   readonly instanceProfile?: boolean;
+  /** What the endpoint's load balancer needs to reach a hosted control plane. @default hosted control planes are refused */
+  readonly hosted?: {
+    /** Fields of the shard's gateway that are required. */
+    readonly gatewayNeeds: readonly ("network_id" | "subnet_id" | "cluster")[];
+    /** Whether the cluster must be in the management cluster's network, because targets are machines and not addresses. */
+    readonly sameNetwork: boolean;
+    /** Whether one listener can have backends on different ports, as a migration needs. */
+    readonly moves: boolean;
+  };
   /** Maximum length of a machine's name. */
   readonly nameLength: number;
   /** Name rules by resource type, where they differ from the default: up to 63 characters of a-z, 0-9 and dashes. */

@@ -17,6 +17,7 @@ const secrets: readonly string[] = [
   "restore_source",
   "sensitive_values",
   "password",
+  "management",
   ...partSecretNames,
 ];
 
@@ -36,7 +37,7 @@ function trigger(value: Arg): Arg {
 /** Arguments that a real cloud updates in place. A null_resource cannot, so only the first plan shows them. */
 const inPlace: Readonly<Record<string, readonly string[]>> = {
   addon: [...Object.keys(follow({ $ref: "#/$defs/addon" }).properties ?? {}), "kubernetes_version", "mirror", "access"],
-  balancer: ["backends"],
+  balancer: ["backends", "gateways"],
   disk: ["iops"],
   pki: ["endpoint", "leaf_lifetime", "ticket_minutes", "rotation", "encryption", "service_account_rotation", "issuer_url"],
   boot: [
@@ -94,9 +95,13 @@ const inPlace: Readonly<Record<string, readonly string[]>> = {
     "backup",
     "self_heal",
     "admin_groups",
+    "control_plane",
+    "konnectivity_port",
     ...partAttributeNames,
   ],
 };
+
+const neverReplaced: readonly string[] = ["machine_pool", "hosted_slot", "hosted_control_plane", "move"];
 
 /** Arguments that only feed a check of the real provider. As triggers they would replace a resource when the first group is added. */
 const onlyChecked: readonly string[] = ["worker_zones"];
@@ -108,7 +113,7 @@ function nullResource(kind: string, { name, args, dependsOn, lifecycle }: Omit<V
     ([key, value]) => value !== null && !isEmpty(value) && ![...secrets, ...onlyChecked].includes(key),
   );
   const ignored = triggers.flatMap(([key]) =>
-    key === "tags" || kind === "machine_pool" || inPlace[kind]?.includes(key) ? `triggers["${key}"]` : [],
+    key === "tags" || neverReplaced.includes(kind) || inPlace[kind]?.includes(key) ? `triggers["${key}"]` : [],
   );
   return {
     type: "null_resource",
@@ -157,6 +162,7 @@ export const preview: Mapping = {
     egress: ["none", "nat", "nat_per_zone", "public"],
     podTraffic: "routed",
     publicAddresses: "per_zone",
+    hosted: { gatewayNeeds: [], sameNetwork: false, moves: true },
     tags: { key: /^.+$/, value: /^.*$/, allowed: "anything", most: 50 },
   },
   unsupported: {},
@@ -174,7 +180,8 @@ export const preview: Mapping = {
     },
     balancer: (block, context) => {
       const addresses = context.blocks("address").filter(({ owner }) => owner === block.id);
-      return fromBlock(block, context, [...block.places.map(({ subnet }) => subnet), ...addresses.map(({ id }) => id)]);
+      const slots = (block.gateways ?? []).map(({ slot }) => slot);
+      return fromBlock(block, context, [...block.places.map(({ subnet }) => subnet), ...addresses.map(({ id }) => id), ...slots]);
     },
   },
   integration: () => ({ settings: {} }),
@@ -186,5 +193,9 @@ export const preview: Mapping = {
     diskDevice: (disk) => ref(disk, "id"),
     publicHost: ({ blocks }) => ref(blocks.find((block) => block.kind === "address" && block.side === "public")?.id ?? "", "id"),
   },
-  standIn: (resource) => nullResource(resource.type.replace("honest_", ""), resource),
+  standIn({ type, args, ...resource }) {
+    // A slot's access has the management cluster's key. Any other refers to honest_pki.
+    const shown = type === "honest_hosted_slot" ? { ...args, access: null } : args;
+    return nullResource(type.replace("honest_", ""), { ...resource, args: shown });
+  },
 };

@@ -1,11 +1,13 @@
 // Fields that are required only on real clouds or with an existing network. Checked before defaults are filled in.
 import { cloudOf, requiresMachineSettings } from "./defaults.js";
 import type { ClusterInput } from "./gen/spec.js";
+import { hasMachines } from "./hosted.js";
 import type { Problem } from "./problem.js";
 import { missingMaxSizes } from "./rules/autoscaling.js";
+import { machineFieldsWithHosted } from "./rules/hosted.js";
 
 export function required(input: ClusterInput): readonly Problem[] {
-  return [...machines(input), ...networkRange(input), ...missingMaxSizes(input)];
+  return [...machines(input), ...networkRange(input), ...missingMaxSizes(input), ...machineFieldsWithHosted(input)];
 }
 
 function machines(input: ClusterInput): readonly Problem[] {
@@ -23,7 +25,8 @@ function machines(input: ClusterInput): readonly Problem[] {
     image: "set a machine image (see the cloud's page in docs/clouds)",
     zones: "list the zones to spread machines over",
   };
-  const control = (["instance_type", "image", "zones"] as const).flatMap((field) =>
+  const needed = hasMachines(input.control_plane ?? {}) ? (["instance_type", "image", "zones"] as const) : (["zones"] as const);
+  const control = needed.flatMap((field) =>
     input.control_plane?.[field] === undefined ? [missing(["control_plane", field], what[field])] : [],
   );
   const groups = Object.entries(input.node_groups ?? {}).flatMap(([name, group]) =>

@@ -14,6 +14,7 @@ import { contentRules } from "./rules/content.js";
 import { endpointRules } from "./rules/endpoint.js";
 import { gpuRules } from "./rules/gpu.js";
 import { groupRules } from "./rules/groups.js";
+import { hostedRules } from "./rules/hosted.js";
 import { nameRules } from "./rules/names.js";
 import { networkRules } from "./rules/networks.js";
 import { placementRules } from "./rules/placement.js";
@@ -46,6 +47,7 @@ const rules: readonly ((spec: ClusterSpec) => readonly Problem[])[] = [
   cloudControllerRules,
   workloadIdentityRules,
   restoreRules,
+  hostedRules,
   subnetRules,
   endpointRules,
   securityRules,

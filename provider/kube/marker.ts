@@ -10,12 +10,20 @@ export interface Marker {
   readonly uid: string | null;
   /** "kube-router" or "none". With "none", nodes become Ready only after the user installs a CNI. */
   readonly cni: string | null;
+  /** The control plane is hosted, so its members report in a ConfigMap. Absent otherwise. */
+  readonly hosted?: boolean;
 }
 export const markerKey = configMap("honest-paas");
 
 export function markerFrom(object: KubeObject | undefined): Marker {
   const data = (object?.data ?? {}) as Readonly<Record<string, string | undefined>>;
-  return { complete: data.complete === "true", tornDown: data.torn_down === "true", uid: data.uid ?? null, cni: data.cni ?? null };
+  return {
+    complete: data.complete === "true",
+    tornDown: data.torn_down === "true",
+    uid: data.uid ?? null,
+    cni: data.cni ?? null,
+    ...(data.hosted === "true" ? { hosted: true } : {}),
+  };
 }
 
 export async function readMarker(client: KubeClient, options?: CallOptions): Promise<Outcome<Marker>> {
@@ -27,6 +35,7 @@ export function writeMarker(client: KubeClient, marker: Marker, options?: CallOp
   const data = {
     complete: String(marker.complete),
     ...(marker.tornDown ? { torn_down: "true" } : {}),
+    ...(marker.hosted ? { hosted: "true" } : {}),
     ...(marker.uid === null ? {} : { uid: marker.uid }),
     ...(marker.cni === null ? {} : { cni: marker.cni }),
   };

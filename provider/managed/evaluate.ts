@@ -7,6 +7,7 @@ import { mappingOf } from "../../constructs/iaas/registry.js";
 import type { VendorResource } from "../../constructs/iaas/resource.js";
 import { withDefaults } from "../../constructs/spec/defaults.js";
 import type { ClusterInput, ClusterSpec } from "../../constructs/spec/gen/spec.js";
+import { withoutShards } from "../../constructs/spec/hosted.js";
 import { poolName } from "../../constructs/spec/original-name.js";
 import { outsideOf } from "./graph.js";
 import type { Json } from "./input.js";
@@ -56,7 +57,8 @@ const notForGroups: readonly string[] = [
   "node_groups",
 ];
 
-export const forGroups = (input: Json): Json => Object.fromEntries(Object.entries(input).filter(([name]) => !notForGroups.includes(name)));
+export const forGroups = (input: Json): Json =>
+  withoutShards(Object.fromEntries(Object.entries(input).filter(([name]) => !notForGroups.includes(name)))) as Json;
 
 /** The cluster's attributes that a node group may reference, by resource name. */
 export function neededByGroups(spec: ClusterSpec, input: Json): Readonly<Record<string, readonly string[]>> {

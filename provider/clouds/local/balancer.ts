@@ -2,6 +2,7 @@
 // the Docker host, which an internal network cannot do.
 import { chooseAddress } from "./address.js";
 import { hasFile, putFiles, readMachineFile } from "./archive.js";
+import { setNetworks } from "./balancer-networks.js";
 import { candidatePorts, isPortTaken, portTaken } from "./balancer-port.js";
 import { isDeadOrRemoving } from "./container-gone.js";
 import { removeContainer } from "./container-remove.js";
@@ -115,6 +116,8 @@ async function runContainer(core: Core, spec: BalancerSpec, container: string, i
           NetworkMode: edge,
           PortBindings: { [`${spec.port}/tcp`]: [{ HostIp: spec.publishedAddress, HostPort: String(port) }] },
           Tmpfs: { "/run": "" },
+          // It must not route between the cluster's network and a management network.
+          Sysctls: { "net.ipv4.ip_forward": "0" },
           // Unlike a machine, it has no disks to set up first, so Docker may restart it.
           RestartPolicy: { Name: "unless-stopped" },
           LogConfig: { Type: "json-file", Config: { "max-size": "2m", "max-file": "2" } },
@@ -128,6 +131,7 @@ async function runContainer(core: Core, spec: BalancerSpec, container: string, i
     });
     await joined.bytes();
   });
+  await setNetworks(core, container, spec.otherNetworkIds ?? [], []);
   await putFiles(core, container, configFiles(configFile, spec));
   await start(core, container);
 }
@@ -205,6 +209,7 @@ export async function readBalancer(core: Core, cluster: string, id: string): Pro
     running: found.State.Running && !found.State.Paused,
     publishedPort: Number(binding?.HostPort ?? 0),
     publishedAddress: binding?.HostIp ?? "",
+    ...listener,
     port: listener?.port ?? 0,
     backends: listener?.backends ?? {},
   };
@@ -259,6 +264,8 @@ export async function updateBalancer(core: Core, spec: BalancerSpec, id: string)
     await place(core, { ...spec, publishedPort: port }, now.container, id);
     return mustRead(core, spec.cluster, id);
   }
+  const before = (now.otherNetworkIds ?? []).filter((network) => network !== spec.networkId);
+  await setNetworks(core, now.container, spec.otherNetworkIds ?? [], before);
   if (now.running) await reload(core, now.container, spec);
   else {
     const paused = (await find(core, spec.cluster, id))?.State.Paused === true;

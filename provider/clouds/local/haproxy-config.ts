@@ -1,18 +1,35 @@
 // The HAProxy configuration. Its first line holds the listener as JSON, so that a read reports the actual backends, independently of the
 // Terraform state.
 
-export interface Listener {
+export interface TcpListener {
   readonly port: number;
   /** name → "address:port" */
   readonly backends: Readonly<Record<string, string>>;
 }
 
+export interface Listener extends TcpListener {
+  /** Further ports, by name. */
+  readonly listeners?: Readonly<Record<string, TcpListener>>;
+  /** The networks that the container has joined to reach backends. HAProxy does not use them. */
+  readonly otherNetworkIds?: readonly string[];
+}
+
 const sorted = (backends: Listener["backends"]): readonly (readonly [string, string])[] =>
   Object.entries(backends).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 
+/** Without health checks, which etcd would log as failed handshakes. A refused connection goes to the next backend. */
+const tcpSection = ([name, { port, backends }]: readonly [string, TcpListener]): string => `
+listen tcp-${name}
+  bind :${port}
+  balance roundrobin
+${sorted(backends)
+  .map(([server, address]) => `  server ${server} ${address}\n`)
+  .join("")}`;
+
 export function renderHaproxy(listener: Listener): string {
   const servers = sorted(listener.backends).map(([name, address]) => `  server ${name} ${address} check check-ssl verify none`);
-  return `# honest: ${JSON.stringify({ port: listener.port, backends: Object.fromEntries(sorted(listener.backends)) })}
+  const { port, listeners, otherNetworkIds } = listener;
+  return `# honest: ${JSON.stringify({ port, backends: Object.fromEntries(sorted(listener.backends)), listeners, otherNetworkIds })}
 global
   log stdout format raw local0 notice
   maxconn 4096
@@ -44,7 +61,9 @@ backend api
   http-check expect status 200
   default-server inter 1s fall 2 rise 1 downinter 250ms on-marked-down shutdown-sessions
 ${servers.join("\n")}
-`;
+${Object.entries(listeners ?? {})
+  .map(tcpSection)
+  .join("")}`;
 }
 
 /** null if renderHaproxy did not write the text. */

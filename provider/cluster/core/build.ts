@@ -15,12 +15,14 @@ import { rotationObjects } from "./rotation.js";
 export const coreInventory = "honest-paas-inventory";
 
 export function coreObjects(input: CoreInput): readonly KubeObject[] {
+  // Hosted members have their keys from the management cluster, and the cluster's admins must not be able to read them.
+  const holdsKeys = input.hosted?.hasControlPlaneNodes !== false;
   return [
     ...rbacObjects(),
     ...adminObjects(input.adminGroups ?? []),
-    ...(input.backupKeys ? [backupKeysObject(input.backupKeys)] : []),
+    ...(input.backupKeys && holdsKeys ? [backupKeysObject(input.backupKeys)] : []),
     ...(input.certificates ? [policyObject(input.certificates, input.selfHeal ?? true, input.backup)] : []),
-    ...(input.rotation ? rotationObjects(input.rotation) : []),
+    ...(input.rotation ? rotationObjects(input.rotation).filter(({ kind }) => holdsKeys || kind !== "Secret") : []),
     ...(input.agent ? [agentObject(input.agent)] : []),
     ...kubeProxy(input),
     ...(input.cni === "kube-router" ? kubeRouter(input) : []),

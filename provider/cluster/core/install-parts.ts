@@ -32,6 +32,9 @@ export interface PartToInstall extends PartHooks {
   readonly objects: readonly KubeObject[] | PartChart | null;
 }
 
+export const hasPods = ({ objects }: PartToInstall): boolean =>
+  objects !== null && ("render" in objects || objects.some(({ kind }) => kind === "Deployment" || kind === "DaemonSet"));
+
 export interface PartNotReady {
   readonly part: string;
   readonly why: string;

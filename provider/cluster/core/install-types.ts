@@ -20,6 +20,8 @@ export interface DesiredCluster {
   readonly cni: Cni;
   /** Addresses of the control plane nodes, by name. */
   readonly members: Readonly<Record<string, string>>;
+  /** Names of the members of a hosted control plane, which have no Nodes. @default none */
+  readonly hostedMembers?: readonly string[];
   readonly workers: readonly ExpectedWorker[];
   readonly tokenSeed: string;
   /** honest_pki.rotation_set; null if the CAs were never rotated. */

@@ -15,7 +15,7 @@ import { describeMissing, type ExpectedNode, type NodeReadiness, nodeReadiness }
 import { awaitDaemonSets } from "./await-daemon-sets.js";
 import { awaitRotation } from "./await-rotation.js";
 import { coreInventory } from "./build.js";
-import { applyParts, awaitParts, type PartNotReady, removeParts } from "./install-parts.js";
+import { applyParts, awaitParts, hasPods, type PartNotReady, removeParts } from "./install-parts.js";
 import type { DesiredCluster, ExpectedWorker, InstallOptions } from "./install-types.js";
 
 export interface Installed {
@@ -48,8 +48,12 @@ export async function installCore(
       waitOptions(fast, what),
     );
 
-  const controlPlanes = Object.keys(input.members).sort().join(", ");
-  const uid = await retry(`waiting for the Kubernetes API of ${input.cluster} (control plane nodes: ${controlPlanes})`, async () => {
+  const { hostedMembers = [] } = input;
+  const hosted = hostedMembers.length > 0;
+  const controlPlanes = hosted
+    ? `members: ${hostedMembers.join(", ")}`
+    : `control plane nodes: ${Object.keys(input.members).sort().join(", ")}`;
+  const uid = await retry(`waiting for the Kubernetes API of ${input.cluster} (${controlPlanes})`, async () => {
     const ready = await client.raw("/readyz", { signal, timeoutMs: 5_000 });
     return ready.ok ? readUid(client, signal) : ready;
   });
@@ -83,14 +87,18 @@ export async function installCore(
   const removed = await removeParts(client, parts, fast);
   if (!removed.ok) return removed;
   const marked = await retry("marking the cluster as ready", () =>
-    writeMarker(client, { complete: true, tornDown: false, uid: input.uid, cni: input.cni }, { signal }),
+    writeMarker(client, { complete: true, tornDown: false, uid: input.uid, cni: input.cni, ...(hosted ? { hosted } : {}) }, { signal }),
   );
   if (!marked.ok) return marked;
   const trusted = await awaitRotation(client, input, options, options.rotates === false ? notReporting.value : []);
   if (!trusted.ok) return trusted;
-  const names = input.cni === "none" ? ok(null) : await awaitDns(client, fast);
+  const nodes = hosted ? await retry("listing the nodes", () => client.list("v1", "Node", { signal, metadataOnly: true })) : null;
+  if (nodes?.ok === false) return nodes;
+  // A hosted cluster may have no node yet, or ever. Nothing that needs a pod can then become ready.
+  const runsPods = nodes === null || nodes.value.length > 0;
+  const names = input.cni === "none" || !runsPods ? ok(null) : await awaitDns(client, fast);
   if (!names.ok) return names;
-  const waited = await awaitParts(client, parts, fast);
+  const waited = await awaitParts(client, runsPods ? parts : parts.filter((part) => !hasPods(part)), fast);
   return waited.ok
     ? ok({ clusterUid: uid.value, notReporting: notReporting.value, dns: names.value, partsNotReady: waited.value })
     : waited;

@@ -25,6 +25,8 @@ export interface CoreInput {
   readonly backup?: BackupPolicy;
   /** If unset, nothing is uploaded. */
   readonly backupKeys?: BackupKeys | undefined;
+  /** Set if the control plane is hosted. It still has nodes while it migrates from them. */
+  readonly hosted?: { readonly hasControlPlaneNodes: boolean };
   /** Groups that are bound to cluster-admin. @default none */
   readonly adminGroups?: readonly string[];
   /** Whether agents repair failed components. @default true */

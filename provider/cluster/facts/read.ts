@@ -5,6 +5,7 @@ import { leaseFrom, leaseKey } from "../../kube/lease.js";
 import { markerFrom, markerKey } from "../../kube/marker.js";
 import type { KubeObject } from "../../kube/object.js";
 import { type Outcome, ok } from "../../kube/outcome.js";
+import { readMemberNodes } from "../hosted/reports.js";
 import type { Facts, NodeFacts, VoterState } from "../rollout/facts.js";
 import {
   agentStatus,
@@ -30,6 +31,7 @@ import { snapshotsReport } from "./snapshots-report.js";
 export const factsLimitMs = 5_000;
 
 export interface ClusterObjects {
+  /** With the members of a hosted control plane, in the shape of Nodes (`isMemberNode`). */
   readonly nodes: readonly KubeObject[];
   readonly lease: KubeObject | undefined;
   readonly marker: KubeObject | undefined;
@@ -47,7 +49,9 @@ export async function readClusterObjects(client: KubeClient, signal?: AbortSigna
   if (!nodes.ok) return nodes;
   if (!lease.ok) return lease;
   if (!marker.ok) return marker;
-  return ok({ nodes: nodes.value, lease: lease.value, marker: marker.value, at: client.now() });
+  const members = markerFrom(marker.value).hosted ? await readMemberNodes(client, call) : ok([]);
+  if (!members.ok) return members;
+  return ok({ nodes: [...members.value, ...nodes.value], lease: lease.value, marker: marker.value, at: client.now() });
 }
 
 /** The cluster does not store the maintenance window, so `windowOpen` is always true here. Callers that have one override it. */

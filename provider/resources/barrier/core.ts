@@ -13,6 +13,7 @@ import { packedAgent } from "../shared/agent.js";
 import { text, texts } from "../shared/decode.js";
 import { backupKeys, backupPolicy } from "./backup.js";
 import { certificatePolicy } from "./certificates.js";
+import { hasControlPlaneNodes, isHosted } from "./control-plane.js";
 import { hasUnknownPart, partFingerprints, partsToInstall } from "./parts/evaluate.js";
 import { systemParts } from "./parts/registry.js";
 
@@ -47,6 +48,7 @@ const needed = [
   "backup",
   "self_heal",
   "admin_groups",
+  "control_plane",
 ] as const;
 
 /** Returns undefined if an input is still unknown or the version is not supported. */
@@ -71,6 +73,7 @@ export async function coreOf(value: ObjectValue, kubernetes: string, context: Co
     ...(typeof value.rotation === "string" ? { rotation: value.rotation } : {}),
     backup: backupPolicy(value),
     backupKeys: backupKeys(value),
+    ...(isHosted(value) ? { hosted: { hasControlPlaneNodes: hasControlPlaneNodes(value) } } : {}),
     selfHeal: value.self_heal !== false,
     adminGroups: texts(value.admin_groups),
     agent,

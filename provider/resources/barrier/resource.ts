@@ -22,6 +22,7 @@ import type {
   StateResponse,
 } from "../../terraform/framework/resource.js";
 import { type ObjectValue, unknown } from "../../terraform/framework/value.js";
+import { managementOf, plannedTenantsRefusal, tenantsRefusal } from "../shard/tenants.js";
 import { stagesOf } from "../shared/boot-stages.js";
 import { badTimeouts, text, timeoutMs } from "../shared/decode.js";
 import { badTimeout, capital, consoleHint, unreachableWarning } from "../shared/messages.js";
@@ -30,6 +31,7 @@ import { backupProblems } from "./backup.js";
 import { certificatePolicy, certificateProblems, certificateWarnings } from "./certificates.js";
 import { channelNames, upgradeOffer } from "./channel.js";
 import { clockWarnings } from "./clock-skew.js";
+import { otherPlaceRefusal } from "./control-plane.js";
 import { coreKubernetes, coreOf, keptKubeRouter } from "./core.js";
 import { tearDown } from "./destroy.js";
 import { healthWarnings } from "./health.js";
@@ -76,8 +78,13 @@ export const honestBarrier: Resource = {
     // At plan time, because the addons would be deleted before this resource could refuse.
     if (proposed === null && prior && prior.deletion_protection !== false)
       return { planned: null, private: { ...seen, how: "leave" }, diagnostics: [protectedError(String(prior.cluster))] };
-    if (proposed === null) return { planned: null, private: { ...seen, how: "leave" } };
-    const lost = [...otherCasRefusal(prior, proposed), ...movedWorkerRefusals(prior, proposed)];
+    if (proposed === null)
+      return {
+        planned: null,
+        private: { ...seen, how: "leave" },
+        diagnostics: prior ? await plannedTenantsRefusal(managementOf(prior), context) : [],
+      };
+    const lost = [...otherCasRefusal(prior, proposed), ...otherPlaceRefusal(prior, proposed), ...movedWorkerRefusals(prior, proposed)];
     if (lost.length > 0) return { planned: prior, diagnostics: lost };
     const kubernetes = text(proposed.version);
     const versions = seenVersions(seen);
@@ -127,7 +134,7 @@ export const honestBarrier: Resource = {
     const facts = await clusterFacts(context, input.access);
     if (!facts.ok) return { state, private: seen, diagnostics: [unreachableWarning(input.cluster, input.access.endpoint, facts.failure)] };
     const { complete, tornDown, nodes } = facts.value;
-    const versions = versionsIn(nodes, Object.keys(input.members));
+    const versions = versionsIn(nodes, controlPlaneOf(input));
     const now = clusterClient(context, input.access).now();
     const integration = integrationOf(state);
     const diagnostics = tornDown
@@ -147,11 +154,15 @@ export const honestBarrier: Resource = {
     if (marks.how !== "leave") return { state: null };
     const input = barrierInput(prior);
     if (prior.deletion_protection !== false) return { state: prior, diagnostics: [protectedError(input.cluster)] };
-    return tearDown(prior, context);
+    const tenants = await tenantsRefusal(managementOf(prior), "apply", context);
+    return tenants.ok && tenants.value.length > 0 ? { state: prior, diagnostics: tenants.value } : tearDown(prior, context);
   },
 
   importRefused: "Apply the configuration instead: honest_barrier detects a cluster that is already ready and changes nothing in it.",
 };
+
+/** The names under which the API servers report their versions. */
+const controlPlaneOf = ({ members, hostedMembers = [] }: BarrierInput): readonly string[] => [...Object.keys(members), ...hostedMembers];
 
 /** Drops nodes whose machine has since been replaced or removed from the configuration. */
 function expected(pendingNodes: ReadonlyMap<string, PendingNode>, { members, workers }: BarrierInput): ReadonlyMap<string, PendingNode> {
@@ -211,7 +222,7 @@ async function install(
   marks.pendingPools.clear();
 
   const facts = await readFacts(client, context.signal);
-  const versions = facts.ok ? versionsIn(facts.value.nodes, Object.keys(input.members)) : seenVersions(seen);
+  const versions = facts.ok ? versionsIn(facts.value.nodes, controlPlaneOf(input)) : seenVersions(seen);
   const state: ObjectValue = {
     ...planned,
     id: input.cluster,

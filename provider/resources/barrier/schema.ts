@@ -12,6 +12,7 @@ import { isObject, text, textMap, timeoutsAttribute } from "../shared/decode.js"
 import { backupAttribute } from "./backup.js";
 import { certificateAttributes } from "./certificates.js";
 import { channelAttribute } from "./channel.js";
+import { controlPlaneAttribute, hostedMembersOf } from "./control-plane.js";
 import { healthAttributes } from "./health.js";
 import { systemParts } from "./parts/registry.js";
 
@@ -61,6 +62,7 @@ export const barrierSchema: Schema = {
     endpoint_name: { type: "string", required: true, description: "DNS name of the API endpoint, as nodes resolve it." },
     endpoint_port: { type: "number", optional: true, default: 6443, description: "Port of the API endpoint. Default 6443." },
     members: { type: { map: "string" }, required: true, description: "IP addresses of the control plane nodes, by name." },
+    control_plane: controlPlaneAttribute,
     workers: {
       required: true,
       description: "Workers, by name prefix.",
@@ -148,6 +150,7 @@ export function barrierInput(value: ObjectValue): BarrierInput {
     uid: String(value.uid),
     cni: cniOf(value.cni),
     members: textMap(value.members),
+    hostedMembers: hostedMembersOf(value),
     workers: Object.entries(workers)
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .flatMap(([prefix, worker]) => {

@@ -22,6 +22,7 @@ import { logPath } from "../composite/log-file.js";
 import type { VendorFactory } from "../composite/session.js";
 import { inventoryOf, planWork, type WorkPlan, waitingNow, waitingWarning } from "../composite/work.js";
 import { caReplacementRefusal } from "../pki/replacement.js";
+import { leavingTenants, managementOf, plannedTenantsRefusal } from "../shard/tenants.js";
 import { text } from "../shared/decode.js";
 import { planPartlyKnownCluster } from "./partial-plan.js";
 
@@ -44,8 +45,16 @@ export const protectedError = (prior: ObjectValue): Diagnostic =>
     ["deletion_protection"],
   );
 
+/** At plan time, because the node groups would be deleted before this resource could refuse. */
+async function destroyRefusal(prior: ObjectValue, context: Context): Promise<readonly Diagnostic[]> {
+  if (isProtected(prior)) return [protectedError(prior)];
+  leavingTenants(context).add(String(prior.name));
+  const barrier = inventoryOf(prior).barrier?.current?.attributes;
+  return barrier ? plannedTenantsRefusal(managementOf(barrier), context) : [];
+}
+
 export async function planCluster({ prior, proposed }: PlanRequest, context: Context, makers: VendorFactory): Promise<PlanResponse> {
-  if (proposed === null) return { planned: null, diagnostics: prior && isProtected(prior) ? [protectedError(prior)] : [] };
+  if (proposed === null) return { planned: null, diagnostics: prior ? await destroyRefusal(prior, context) : [] };
   const refuse = (diagnostics: readonly Diagnostic[]): PlanResponse => ({ planned: prior ?? proposed, diagnostics });
   if (hasUnknownInput(clusterInputs, proposed)) return planPartlyKnownCluster(prior, proposed);
   const input = plainInputs(clusterInputs, proposed);

@@ -12,7 +12,7 @@ import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js"
 import type { Resource } from "../../terraform/framework/resource.js";
 import type { Schema } from "../../terraform/framework/schema.js";
 import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
-import { text, textMap, timeoutsAttribute } from "../shared/decode.js";
+import { isObject, text, textMap, texts, timeoutsAttribute } from "../shared/decode.js";
 import { checkAddress, checkNames, checkNumber, checkText, checkTimeouts, isAddress } from "./checks.js";
 import { ensureImage } from "./image.js";
 import { change, read } from "./session.js";
@@ -45,6 +45,22 @@ const schema: Schema = {
       required: true,
       description: 'Backend servers: name → "address:port". A change reloads HAProxy and keeps the connections to the remaining backends.',
     },
+    listeners: {
+      optional: true,
+      description: "Further TCP ports in the network, by name. They have no health checks. Default: none. A change reloads HAProxy.",
+      nested: {
+        mode: "map",
+        attributes: {
+          port: { type: "number", required: true, description: "Port to listen on." },
+          backends: { type: { map: "string" }, required: true, description: 'Backend servers: name → "address:port".' },
+        },
+      },
+    },
+    other_network_ids: {
+      type: { list: "string" },
+      optional: true,
+      description: "IDs of further networks to join, in which backends are. Default: none. Updated in place.",
+    },
     published_port: {
       type: "number",
       optional: true,
@@ -71,6 +87,13 @@ const endpointOf = (address: Value | undefined, port: Value | undefined): Value 
   return `https://${address === "0.0.0.0" || typeof address !== "string" ? "127.0.0.1" : address}:${port}`;
 };
 
+const listenersOf = (listeners: ObjectValue): NonNullable<BalancerSpec["listeners"]> =>
+  Object.fromEntries(
+    Object.entries(listeners).flatMap(([name, one]) =>
+      isObject(one) ? [[name, { port: Number(one.port), backends: textMap(one.backends) }]] : [],
+    ),
+  );
+
 const toSpec = (value: ObjectValue): BalancerSpec => ({
   cluster: String(value.cluster),
   name: String(value.name),
@@ -79,6 +102,8 @@ const toSpec = (value: ObjectValue): BalancerSpec => ({
   image: String(value.image),
   port: Number(value.port),
   backends: textMap(value.backends),
+  ...(isObject(value.listeners) ? { listeners: listenersOf(value.listeners) } : {}),
+  ...(Array.isArray(value.other_network_ids) ? { otherNetworkIds: texts(value.other_network_ids) } : {}),
   publishedPort: typeof value.published_port === "number" ? value.published_port : null,
   publishedAddress: text(value.published_address) ?? "127.0.0.1",
 });
@@ -88,6 +113,8 @@ const withBalancer = (value: ObjectValue, balancer: Balancer): ObjectValue => ({
   image: balancer.image,
   port: balancer.port,
   backends: balancer.backends,
+  listeners: balancer.listeners ? Object.fromEntries(Object.entries(balancer.listeners).map(([name, one]) => [name, { ...one }])) : null,
+  other_network_ids: balancer.otherNetworkIds ?? null,
   published_port: balancer.publishedPort,
   published_address: balancer.publishedAddress,
   id: balancer.id,
@@ -105,6 +132,18 @@ function checkBackends(config: ObjectValue): readonly Diagnostic[] {
   });
 }
 
+function checkListeners({ listeners }: ObjectValue): readonly Diagnostic[] {
+  return Object.entries(isObject(listeners) ? listeners : {}).flatMap(([name, listener]) => {
+    const given = isObject(listener) ? listener : {};
+    const found = [
+      ...checkText({ listeners: name }, "listeners", "keyed by names of letters, digits, dots and dashes", (key) => /^[\w.-]+$/.test(key)),
+      ...checkNumber(given, "port", 1, 65_535),
+      ...checkBackends(given),
+    ];
+    return found.map((diagnostic) => ({ ...diagnostic, path: ["listeners", { key: name }] }));
+  });
+}
+
 export const honestLocalBalancer: Resource = {
   name: "honest_local_balancer",
   schema,
@@ -117,6 +156,7 @@ export const honestLocalBalancer: Resource = {
     ...checkNumber(config, "port", 1, 65_535),
     ...checkNumber(config, "published_port", 1, 65_535),
     ...checkBackends(config),
+    ...checkListeners(config),
     ...checkTimeouts(config),
   ],
 

@@ -5,6 +5,8 @@ import type { Access } from "../../kube/access.js";
 import { type Outcome, ok } from "../../kube/outcome.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
+import type { ObjectValue } from "../../terraform/framework/value.js";
+import { accessFrom } from "../shared/access.js";
 import { clusterClient } from "../shared/session.js";
 
 /** Names of the clusters whose slots this plan deletes. Terraform plans that before the destroy of what they depend on. */
@@ -20,6 +22,13 @@ export interface Host {
   /** "Shard eu-1", "Cluster management" */
   readonly subject: string;
 }
+
+/** A cluster as the host of all its shards, from its honest_barrier. */
+export const managementOf = (barrier: ObjectValue): Host => ({
+  access: accessFrom(barrier),
+  shard: null,
+  subject: `Cluster ${barrier.cluster}`,
+});
 
 /** The refusal, if it has tenants. A plan does not count those that it deletes too. */
 export async function tenantsRefusal(

@@ -5,6 +5,7 @@ import { systemNamespace } from "../../../kube/object.js";
 import { hasUnknown, type ObjectValue } from "../../../terraform/framework/value.js";
 import { isObject } from "../../shared/decode.js";
 import { backupKeys, backupPolicy, s3Attribute } from "../backup.js";
+import { hasControlPlaneNodes } from "../control-plane.js";
 import { asDiagnostic } from "./access.js";
 import type { SystemPart } from "./part.js";
 
@@ -26,6 +27,8 @@ export const auditTarget: SystemPart = {
       nested: { mode: "single", attributes: { s3: s3Attribute } },
     },
   },
+  reads: ["control_plane"],
+  isOn: (barrier) => barrier.audit_target !== null && hasControlPlaneNodes(barrier),
   validate({ audit_target: target }) {
     if (!isObject(target) || !isObject(target.s3) || hasUnknown(target)) return [];
     return auditBucketProblems({ ...target.s3, endpoint: String(target.s3.endpoint) }, ["audit_target", "s3"]).map(asDiagnostic);

@@ -3,6 +3,7 @@ import { createHmac } from "node:crypto";
 import { withoutKeys } from "../../../cluster/core/build.js";
 import type { PartToInstall } from "../../../cluster/core/install-parts.js";
 import { digest } from "../../../cluster/core/kube-proxy.js";
+import { onWorkers } from "../../../cluster/core/on-workers.js";
 import type { CoreInput } from "../../../cluster/core/parts.js";
 import { type KubeObject, prefix } from "../../../kube/object.js";
 import type { Context } from "../../../terraform/framework/resource.js";
@@ -29,6 +30,11 @@ export async function planParts(parts: readonly SystemPart[], change: PartChange
   };
 }
 
+async function objectsOf(part: SystemPart, input: PartInput): Promise<readonly KubeObject[]> {
+  const objects = await part.objects(input);
+  return input.core.hosted ? onWorkers(objects) : objects;
+}
+
 /** What the parts add to the digest of the core components: nothing if all are off. */
 export function partFingerprints(
   parts: readonly SystemPart[],
@@ -38,7 +44,7 @@ export function partFingerprints(
 ): Promise<readonly unknown[]> {
   const fingerprintOf = async (part: SystemPart): Promise<unknown> => {
     const input: PartInput = { barrier: inputsOf(part, barrier), core, context };
-    return [part.name, part.chart ? await part.chart.fingerprint(input) : (await part.objects(input)).map(withoutKeys)];
+    return [part.name, part.chart ? await part.chart.fingerprint(input) : (await objectsOf(part, input)).map(withoutKeys)];
   };
   return Promise.all(parts.filter((part) => isOn(part, barrier)).map(fingerprintOf));
 }
@@ -52,7 +58,7 @@ export function partsToInstall(
   const build = async (part: SystemPart): Promise<PartToInstall> => {
     if (!isOn(part, barrier)) return { ...part, objects: null };
     const input: PartInput = { barrier: inputsOf(part, barrier), core, context };
-    if (!part.chart) return { ...part, objects: restartingWithSecrets(await part.objects(input), String(barrier.token_seed)) };
+    if (!part.chart) return { ...part, objects: restartingWithSecrets(await objectsOf(part, input), String(barrier.token_seed)) };
     const fingerprint = digest(await part.chart.fingerprint(input));
     return { ...part, objects: { fingerprint, namespace: part.chart.namespace(input), render: async () => part.objects(input) } };
   };
