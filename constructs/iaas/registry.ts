@@ -3,6 +3,7 @@ import { type CloudName, cloudOf } from "../spec/defaults.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
 import { aws, k2 } from "./aws/index.js";
 import { hcloud } from "./hcloud.js";
+import { kubevirt } from "./kubevirt/index.js";
 import { local } from "./local.js";
 import type { Mapping } from "./mapping.js";
 import { openstack } from "./openstack/index.js";
@@ -13,6 +14,7 @@ export const mappings: Readonly<Record<CloudName, Mapping>> = {
   aws,
   k2,
   hcloud,
+  kubevirt,
   local,
   openstack,
   preview,

@@ -74,6 +74,7 @@ export const knownFields: readonly KnownField[] = [
     when: (input) => isOn("openstack", input),
   }),
   ...each(["pricing.*", "pricing.*.*"], "is used at synth, to estimate the cost", constructsOnly),
+  ...each(["iaas.kubevirt.namespace"], "is part of the names of the network objects", constructsOnly),
   ...each(["iaas.aws.region"], "is part of the names of the IAM roles", constructsOnly),
   ...each(["vpc_config.subnets.*.cidr"], reservations, {
     ...constructsOnly,

@@ -1,4 +1,4 @@
-// Evaluates the one Terraform expression that cloud mappings use, and rejects all others.
+// Evaluates the Terraform expressions that cloud mappings use, and rejects all others.
 import { randomUUID } from "node:crypto";
 import { unknown, type Value } from "../terraform/framework/value.js";
 import { VendorProblem } from "../terraform/shim/vendor.js";
@@ -10,6 +10,7 @@ export type Evaluate = (expression: string) => Value;
 const randomString = /^substr\(uuid\(\), 0, ([1-8])\)$/;
 
 function lengthOf(expression: string): number {
+  if (expression === "uuid()") return 36;
   const found = randomString.exec(expression);
   if (found) return Number(found[1]);
   const detail = `The mapping for this cloud uses ${expression}, which only Terraform can evaluate. Use the constructs on this cloud, and please report this error.`;

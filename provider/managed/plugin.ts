@@ -8,6 +8,7 @@ import type { ObjectValue } from "../terraform/framework/value.js";
 import { stateJson } from "../terraform/protocol/state-text.js";
 import { completeConfig } from "../terraform/shim/config.js";
 import { hasErrors } from "../terraform/shim/diagnostics.js";
+import { configWithTypes, withoutTypes, withTypes } from "../terraform/shim/dynamic-values.js";
 import { createExecutor } from "../terraform/shim/executor.js";
 import type { Lookups, ObjectPlan, ObjectState } from "../terraform/shim/instance-types.js";
 import type { Journal } from "../terraform/shim/journal.js";
@@ -64,6 +65,9 @@ export function pluginVendor(options: PluginOptions): Vendor {
     const schema = await (await living()).schema(type);
     return JSON.parse(stateJson(schema.type, value)) as ObjectValue;
   };
+  /** From that form to the plugin's. They differ only in dynamic attributes. */
+  const bare = async <T extends ObjectValue | null>(type: string, value: T): Promise<T> =>
+    withoutTypes((await (await living()).schema(type)).type, value);
   const answerOf = async (type: string, state: ObjectState | null, diagnostics: VendorResult["diagnostics"]): Promise<VendorResult> => ({
     state: state && (await plain(type, state.value)),
     private: state ? textOf(state.private) : {},
@@ -82,14 +86,15 @@ export function pluginVendor(options: PluginOptions): Vendor {
     if (config === null) return { planned: null, replace: false, private: held, diagnostics: [] };
     try {
       const vendor = await living();
-      const wrong = await vendor.validate(type, written ?? config);
+      const wrong = await vendor.validate(type, await bare(type, written ?? config));
       if (hasErrors(wrong)) return { planned: prior, replace: false, private: held, diagnostics: wrong };
-      const before = prior && { value: prior, private: bytesOf(held) };
+      const before = prior && { value: await bare(type, prior), private: bytesOf(held) };
       // A replacement is planned in a separate call, because its arguments may differ.
-      const made = await planObject(vendor, type, config, before, { private: bytesOf(held), replaceUnplanned: true });
+      const made = await planObject(vendor, type, await bare(type, config), before, { private: bytesOf(held), replaceUnplanned: true });
       const diagnostics = [...wrong, ...made.diagnostics];
       if (made.plan === null) return { planned: prior, replace: false, private: held, diagnostics };
-      const { planned, plannedPrivate, action } = made.plan;
+      const { plannedPrivate, action } = made.plan;
+      const planned = withTypes((await vendor.schema(type)).type, made.plan.planned);
       return { planned, replace: action === "replace", private: textOf(plannedPrivate), diagnostics };
     } catch (cause) {
       return { planned: prior, replace: false, private: held, diagnostics: [lostDiagnostic(cause)] };
@@ -114,7 +119,8 @@ export function pluginVendor(options: PluginOptions): Vendor {
   }
 
   async function applyChange(ask: ApplyCall): Promise<VendorResult> {
-    const { type, name, known, prior, config, planned, private: held } = ask;
+    const { type, name, known, private: held } = ask;
+    const [prior, config, planned] = [await bare(type, ask.prior), await bare(type, ask.config), await bare(type, ask.planned)];
     const { journal, begun } = await watched(name, known);
     const found = planned === null ? null : options.facts.lookups(type, planned);
     const lookups: Lookups = found ? { [type]: guardedLookup(found.lookup, { ...found, address: name, type, known, begun }) } : {};
@@ -155,7 +161,7 @@ export function pluginVendor(options: PluginOptions): Vendor {
   }
 
   async function read({ type, state, private: held }: ReadCall): Promise<VendorResult> {
-    const seen = await readObject(await living(), type, { value: state, private: bytesOf(held) });
+    const seen = await readObject(await living(), type, { value: await bare(type, state), private: bytesOf(held) });
     return answerOf(type, seen.state, seen.diagnostics);
   }
 
@@ -212,7 +218,7 @@ export function pluginVendor(options: PluginOptions): Vendor {
     schemaVersion: async (type) => (await (await living()).schema(type)).version,
     config: async (type, args) => configOf(await living(), type, args),
     upgrade: (...stored) => upgraded(stored),
-    equal: async (type, a, b) => equalOfType((await (await living()).schema(type)).type, a, b),
+    equal: async (type, a, b) => equalOfType((await (await living()).schema(type)).type, await bare(type, a), await bare(type, b)),
     plan: memoize(
       plan,
       ({ type, prior, config, written, private: held }) => [type, prior, config, written, held],
@@ -236,9 +242,10 @@ export function pluginVendor(options: PluginOptions): Vendor {
 }
 
 async function configOf(vendor: Plugin, type: string, args: ObjectValue): Promise<ObjectValue> {
-  const { config, diagnostics } = completeConfig((await vendor.schema(type)).block, args);
+  const schema = await vendor.schema(type);
+  const { config, diagnostics } = completeConfig(schema.block, args);
   const problem = diagnostics.find((d) => d.severity === "error");
-  if (!problem) return config;
+  if (!problem) return configWithTypes(schema.type, config);
   const where = (problem.path ?? []).map((part) => (typeof part === "object" ? part.key : part)).join(".");
   throw new VendorProblem(
     problem.summary,

@@ -3,6 +3,7 @@ import type { Arg, Args } from "../../constructs/iaas/resource.js";
 import { isRaw, isRef, isText, type Part } from "../../constructs/iaas/resource.js";
 import { decimalText } from "../terraform/framework/decimal.js";
 import { BigDecimal, isUnknown, type ObjectValue, type Unknown, unknown, type Value } from "../terraform/framework/value.js";
+import { isTypedValue } from "../terraform/shim/dynamic-values.js";
 import { type Evaluate, evaluateAtPlan } from "./expression.js";
 
 /** Returns a resource's attributes, `unknown` if none are known yet, or undefined if there is no such resource. */
@@ -52,6 +53,7 @@ function valueAt(value: Value, path: readonly string[]): Value {
   if (part === undefined) return value;
   if (isUnknown(value)) return unknown;
   if (value === null || typeof value !== "object") return null;
+  if (isTypedValue(value) && !Object.hasOwn(value, part)) return valueAt(value.value, path);
   if (part !== "*") return valueAt((value as Readonly<Record<string, Value>>)[part] ?? null, rest);
   // Terraform's legacy splat: following names apply to each element, and an index applies to the resulting list.
   const end = rest.findIndex((next) => /^\d+$/.test(next));

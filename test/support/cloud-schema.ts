@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { type Arg, type Args, isRef, isText, type VendorResource } from "../../constructs/iaas/resource.js";
 
-export type CloudName = "aws" | "k2" | "hcloud" | "openstack";
+export type CloudName = "aws" | "k2" | "hcloud" | "kubevirt" | "openstack";
 export type SchemaType = string | readonly [string, SchemaType] | readonly ["object", Readonly<Record<string, SchemaType>>];
 
 export interface CloudAttribute {
@@ -122,7 +122,7 @@ function nestedProblems(of: NestedBlock, value: Arg, at: string): readonly strin
 
 function valueProblems(type: SchemaType | null, value: Arg, at: string): readonly string[] {
   // A reference to a single value; which type its target has is what the plan against the stand-in shows.
-  if (type === null || value === null) return [];
+  if (type === null || type === "dynamic" || value === null) return [];
   if (isText(value)) return type === "string" ? [] : [`${at}: a text where ${JSON.stringify(type)} is due`];
   if (isRef(value)) return typeof type === "string" ? [] : [`${at}: one reference where ${JSON.stringify(type)} is due`];
   const wrong = [`${at}: ${JSON.stringify(value)} is no ${JSON.stringify(type)}`];

@@ -38,6 +38,12 @@ const say: Readonly<Record<CloudName, Say>> = {
     zones: ["ru-msk-vol51", "ru-msk-vol52", "ru-msk-comp1p"],
   },
   hcloud: { settings: {}, types: ["cpx31", "cpx21"], image: "123456789", zones: ["fsn1", "nbg1", "hel1"] },
+  kubevirt: {
+    settings: { namespace: "team-a", external_subnet: "external", external_gateway: "192.0.2.1" },
+    types: ["u1.large", "u1.medium"],
+    image: "debian-12",
+    zones: ["a", "b", "c"],
+  },
 };
 
 export const clouds = Object.keys(mappings) as readonly CloudName[];

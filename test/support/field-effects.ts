@@ -77,6 +77,7 @@ const samples = (cloud: CloudName, ca: string, zones: readonly string[]): Json =
   dns_nameservers: ["192.0.2.53"],
   volume_zones: { [zones[0] ?? ""]: "other" },
   ssh_keys: ["me"],
+  external_gateway: "192.0.2.2",
   "access.endpoint": "https://api.example.org:6443",
   cert_names: ["api.example.org"],
   admin_groups: ["admins"],

@@ -23,6 +23,7 @@ const settings: Readonly<Record<CloudName, object>> = {
   aws: { region: "eu-central-1", key_name: "ops", ssm: true },
   k2: { region: "ru-msk", key_name: "ops" },
   hcloud: { network_zone: "eu-central", balancer_type: "lb21", ssh_keys: ["ops", "dev"] },
+  kubevirt: { namespace: "team-a", external_subnet: "external", external_gateway: "192.0.2.1", dns_nameservers: ["9.9.9.9"] },
 };
 
 function networkOf(cloud: CloudName, own: boolean): object {

@@ -18,14 +18,25 @@ interface ProviderSchema {
 
 export const schemaFile = (cloud: string): string => fileURLToPath(new URL(`./schemas/${cloud}.json`, import.meta.url));
 
-async function schemaOf(pinned: PinnedProvider): Promise<ProviderSchema> {
-  const { source, version } = pinned;
+/** A released binary, which init finds with `cliConfig`. */
+interface ReleasedProvider extends Omit<PinnedProvider, "module"> {
+  readonly cliConfig: string;
+}
+
+async function cliConfigOf(pinned: PinnedProvider | ReleasedProvider): Promise<string> {
+  if ("cliConfig" in pinned) return pinned.cliConfig;
   const { missing, mirror } = await providerBinary(pinned, () => undefined);
   if (missing !== null) throw new Error(missing);
+  return cliConfigFor(pinned.source, mirror);
+}
+
+async function schemaOf(pinned: PinnedProvider | ReleasedProvider): Promise<ProviderSchema> {
+  const { source, version } = pinned;
+  const cliConfig = await cliConfigOf(pinned);
   const cwd = mkdtempSync(join(tmpdir(), "hp-schema-"));
   try {
     const env = { TF_CLI_CONFIG_FILE: join(cwd, "cli.tfrc"), CHECKPOINT_DISABLE: "1" };
-    writeFileSync(env.TF_CLI_CONFIG_FILE, cliConfigFor(source, mirror));
+    writeFileSync(env.TF_CLI_CONFIG_FILE, cliConfig);
     writeFileSync(join(cwd, "main.tf.json"), JSON.stringify({ terraform: { required_providers: { cloud: { source, version } } } }));
     await must(run("terraform", ["init", "-no-color", "-input=false"], { cwd, env }));
     const { stdout } = await must(run("terraform", ["providers", "schema", "-json"], { cwd, env }));
@@ -55,13 +66,13 @@ function table(all: Table, wanted: Table): string {
 }
 
 /** Of the types that the file already names; to add one, add its key. */
-export async function extractSchema(cloud: string, pinned: PinnedProvider): Promise<string> {
+export async function extractSchema(cloud: string, pinned: PinnedProvider | ReleasedProvider): Promise<string> {
   const known = JSON.parse(readFileSync(schemaFile(cloud), "utf8")) as { readonly resources: Table; readonly data_sources: Table };
   const schema = await schemaOf(pinned);
   const fields = [
     `"provider": "registry.terraform.io/${pinned.source}"`,
     `"version": "${pinned.version}"`,
-    `"origin": "terraform providers schema -json of the binary built from ${pinned.module}, by test/support/schema-extract.ts"`,
+    `"origin": "terraform providers schema -json of the binary${"module" in pinned ? ` built from ${pinned.module}` : ""}, by test/support/schema-extract.ts"`,
     `"config": ${withoutProse(schema.provider)}`,
     `"data_sources": ${table(schema.data_source_schemas, known.data_sources)}`,
     `"resources": ${table(schema.resource_schemas, known.resources)}`,

@@ -39,6 +39,7 @@ const ec2 = (diskType: string): Billing => ({
 const billing: Readonly<Partial<Record<CloudName, Billing>>> = {
   aws: ec2(awsVendor.diskType),
   k2: ec2(k2Vendor.diskType),
+  kubevirt: { ...plain, rootDisk: "always" },
   openstack: { ...plain, rootDisk: "sized" },
   // Includes the addresses that are hcloud_primary_ip resources.
   hcloud: { ...plain, hasAddress: hasPublicInterface },
@@ -51,6 +52,8 @@ export const pricedTypes: Readonly<Record<string, FlatPrice>> = {
   aws_nat_gateway: "nat_gateways",
   hcloud_load_balancer: "balancers",
   honest_local_balancer: "balancers",
+  "kubernetes_manifest OvnEip": "addresses",
+  "kubernetes_manifest SwitchLBRule": "balancers",
   openstack_lb_loadbalancer_v2: "balancers",
   openstack_networking_floatingip_v2: "addresses",
   openstack_networking_router_v2: "nat_gateways",
@@ -91,8 +94,9 @@ export function networkCharges(whole: ClusterSpec): readonly Charge[] {
   const mapping = mappingOf(spec);
   // A preview has no resources of a cloud.
   if (mapping.standIn) return [{ price: "balancers", count: 1 }];
-  return mapCluster(spec, build(spec), mapping).flatMap(({ type, data }) => {
-    const price = data ? undefined : pricedTypes[type];
+  return mapCluster(spec, build(spec), mapping).flatMap(({ type, args, data }) => {
+    const kind = (args.manifest as { readonly kind: string } | undefined)?.kind;
+    const price = data ? undefined : pricedTypes[kind === undefined ? type : `${type} ${kind}`];
     return price === undefined ? [] : [{ price, count: 1 }];
   });
 }

@@ -142,6 +142,8 @@ export interface IaasProps {
   readonly k2?: K2Props | undefined;
   /** Hetzner Cloud. Zones are Hetzner locations, such as "fsn1". Credentials come from the hcloud provider's settings, such as HCLOUD_TOKEN. */
   readonly hcloud?: HcloudProps | undefined;
+  /** KubeVirt virtual machines on a Kube-OVN network, in another Kubernetes cluster (the infrastructure cluster). Credentials come from the kubernetes provider's settings, such as KUBE_CONFIG_PATH. */
+  readonly kubevirt?: KubevirtProps | undefined;
   /** Preview a plan without a cloud account: every resource is a null_resource. */
   readonly preview?: Readonly<Record<string, never>> | undefined;
 }
@@ -273,6 +275,45 @@ export interface HcloudProps {
    * Effect of a change: in place.
    */
   readonly sshKeys?: readonly string[] | undefined;
+}
+
+/** KubeVirt virtual machines on a Kube-OVN network, in another Kubernetes cluster (the infrastructure cluster). Credentials come from the kubernetes provider's settings, such as KUBE_CONFIG_PATH. */
+export interface KubevirtProps {
+  /**
+   * Existing namespace for the virtual machines, their disks and their user-data. Part of the names of the cluster-scoped network objects.
+   * Effect of a change: replace.
+   */
+  readonly namespace: string;
+  /**
+   * Kubeconfig context of the infrastructure cluster. If omitted, the current context applies. Change it only to another context of the same cluster.
+   * Effect of a change: in place.
+   */
+  readonly context?: string | undefined;
+  /**
+   * Namespace of the CDI DataSources that `image` names. If omitted, `namespace`. A change applies to machines created afterwards and replaces none.
+   * Effect of a change: in place.
+   */
+  readonly imageNamespace?: string | undefined;
+  /**
+   * Storage class of disks that have no type of their own. It must offer block volumes. If omitted, the infrastructure cluster's default applies.
+   * Effect of a change: replace.
+   */
+  readonly storageClass?: string | undefined;
+  /**
+   * Kube-OVN Subnet from which the addresses of egress and of a public endpoint come. Required for either.
+   * Effect of a change: replace.
+   */
+  readonly externalSubnet?: string | undefined;
+  /**
+   * IPv4 address of the external subnet's gateway, for the VPC's default route. Required with external_subnet, unless the VPC exists.
+   * Effect of a change: in place.
+   */
+  readonly externalGateway?: string | undefined;
+  /**
+   * IPv4 addresses of the machines' DNS servers. If omitted, those of the infrastructure cluster's nodes apply. A change applies to machines created afterwards and replaces none.
+   * Effect of a change: in place.
+   */
+  readonly dnsNameservers?: readonly string[] | undefined;
 }
 
 /** How the host that runs Terraform reaches the Kubernetes API. Set it if the address that the cloud assigns does not work, for example behind a tunnel. */
@@ -1945,6 +1986,8 @@ export interface IaasInput {
   readonly k2?: K2Input | undefined;
   /** Hetzner Cloud. Zones are Hetzner locations, such as "fsn1". Credentials come from the hcloud provider's settings, such as HCLOUD_TOKEN. */
   readonly hcloud?: HcloudInput | undefined;
+  /** KubeVirt virtual machines on a Kube-OVN network, in another Kubernetes cluster (the infrastructure cluster). Credentials come from the kubernetes provider's settings, such as KUBE_CONFIG_PATH. */
+  readonly kubevirt?: KubevirtInput | undefined;
   /** Preview a plan without a cloud account: every resource is a null_resource. */
   readonly preview?: Readonly<Record<string, never>> | undefined;
 }
@@ -2076,6 +2119,45 @@ export interface HcloudInput {
    * Effect of a change: in place.
    */
   readonly ssh_keys?: readonly string[] | undefined;
+}
+
+/** KubeVirt virtual machines on a Kube-OVN network, in another Kubernetes cluster (the infrastructure cluster). Credentials come from the kubernetes provider's settings, such as KUBE_CONFIG_PATH. */
+export interface KubevirtInput {
+  /**
+   * Existing namespace for the virtual machines, their disks and their user-data. Part of the names of the cluster-scoped network objects.
+   * Effect of a change: replace.
+   */
+  readonly namespace: string;
+  /**
+   * Kubeconfig context of the infrastructure cluster. If omitted, the current context applies. Change it only to another context of the same cluster.
+   * Effect of a change: in place.
+   */
+  readonly context?: string | undefined;
+  /**
+   * Namespace of the CDI DataSources that `image` names. If omitted, `namespace`. A change applies to machines created afterwards and replaces none.
+   * Effect of a change: in place.
+   */
+  readonly image_namespace?: string | undefined;
+  /**
+   * Storage class of disks that have no type of their own. It must offer block volumes. If omitted, the infrastructure cluster's default applies.
+   * Effect of a change: replace.
+   */
+  readonly storage_class?: string | undefined;
+  /**
+   * Kube-OVN Subnet from which the addresses of egress and of a public endpoint come. Required for either.
+   * Effect of a change: replace.
+   */
+  readonly external_subnet?: string | undefined;
+  /**
+   * IPv4 address of the external subnet's gateway, for the VPC's default route. Required with external_subnet, unless the VPC exists.
+   * Effect of a change: in place.
+   */
+  readonly external_gateway?: string | undefined;
+  /**
+   * IPv4 addresses of the machines' DNS servers. If omitted, those of the infrastructure cluster's nodes apply. A change applies to machines created afterwards and replaces none.
+   * Effect of a change: in place.
+   */
+  readonly dns_nameservers?: readonly string[] | undefined;
 }
 
 /** How the host that runs Terraform reaches the Kubernetes API. Set it if the address that the cloud assigns does not work, for example behind a tunnel. */
@@ -3748,6 +3830,8 @@ export interface IaasSpec {
   readonly k2: K2Spec | null;
   /** Hetzner Cloud. Zones are Hetzner locations, such as "fsn1". Credentials come from the hcloud provider's settings, such as HCLOUD_TOKEN. */
   readonly hcloud: HcloudSpec | null;
+  /** KubeVirt virtual machines on a Kube-OVN network, in another Kubernetes cluster (the infrastructure cluster). Credentials come from the kubernetes provider's settings, such as KUBE_CONFIG_PATH. */
+  readonly kubevirt: KubevirtSpec | null;
   /** Preview a plan without a cloud account: every resource is a null_resource. */
   readonly preview: Readonly<Record<string, never>> | null;
 }
@@ -3879,6 +3963,45 @@ export interface HcloudSpec {
    * Effect of a change: in place.
    */
   readonly ssh_keys: readonly string[];
+}
+
+/** KubeVirt virtual machines on a Kube-OVN network, in another Kubernetes cluster (the infrastructure cluster). Credentials come from the kubernetes provider's settings, such as KUBE_CONFIG_PATH. */
+export interface KubevirtSpec {
+  /**
+   * Existing namespace for the virtual machines, their disks and their user-data. Part of the names of the cluster-scoped network objects.
+   * Effect of a change: replace.
+   */
+  readonly namespace: string;
+  /**
+   * Kubeconfig context of the infrastructure cluster. If omitted, the current context applies. Change it only to another context of the same cluster.
+   * Effect of a change: in place.
+   */
+  readonly context: string | null;
+  /**
+   * Namespace of the CDI DataSources that `image` names. If omitted, `namespace`. A change applies to machines created afterwards and replaces none.
+   * Effect of a change: in place.
+   */
+  readonly image_namespace: string | null;
+  /**
+   * Storage class of disks that have no type of their own. It must offer block volumes. If omitted, the infrastructure cluster's default applies.
+   * Effect of a change: replace.
+   */
+  readonly storage_class: string | null;
+  /**
+   * Kube-OVN Subnet from which the addresses of egress and of a public endpoint come. Required for either.
+   * Effect of a change: replace.
+   */
+  readonly external_subnet: string | null;
+  /**
+   * IPv4 address of the external subnet's gateway, for the VPC's default route. Required with external_subnet, unless the VPC exists.
+   * Effect of a change: in place.
+   */
+  readonly external_gateway: string | null;
+  /**
+   * IPv4 addresses of the machines' DNS servers. If omitted, those of the infrastructure cluster's nodes apply. A change applies to machines created afterwards and replaces none.
+   * Effect of a change: in place.
+   */
+  readonly dns_nameservers: readonly string[];
 }
 
 /** How the host that runs Terraform reaches the Kubernetes API. Set it if the address that the cloud assigns does not work, for example behind a tunnel. */

@@ -32,9 +32,9 @@ const constraints = [
   "node_groups.web.scaling_config.max_size",
 ];
 
-/** K2's rules have no description, and the spec requires a reason on every cloud. */
+/** K2's and Kube-OVN's rules have no description, and the spec requires a reason on every cloud. */
 const excused = (cloud: CloudName, field: string): boolean =>
-  constraints.includes(field) || (cloud === "k2" && field === "vpc_config.security_rules.x.reason");
+  constraints.includes(field) || (["k2", "kubevirt"].includes(cloud) && field === "vpc_config.security_rules.x.reason");
 
 /** Fields that are valid only together with another change. */
 const coupled = [

@@ -33,7 +33,12 @@ const openstackReplace: Readonly<Record<string, readonly string[]>> = {
   openstack_networking_subnet_v2: ["network_id", "cidr", "ip_version"],
 };
 
-const replacing: Readonly<Record<string, readonly string[]>> = { ...ec2Replace, ...hcloudReplace, ...openstackReplace };
+const replacing: Readonly<Record<string, readonly string[]>> = {
+  ...ec2Replace,
+  ...hcloudReplace,
+  ...openstackReplace,
+  kubernetes_secret_v1: ["data"],
+};
 
 const listOf = (value: Value | undefined): readonly Value[] => (Array.isArray(value) ? value : []);
 
@@ -44,7 +49,10 @@ function replacesBalancer(prior: ObjectValue, config: ObjectValue): boolean {
 }
 
 /** The attributes that mappings refer to and that the cloud assigns. */
-const assigned = ["id", "arn", "address", "access_ip_v4", "private_ip", "ipv4", "dns_name", "vip_port_id", "network.*.ip[0]"];
+const assigned = [
+  ...["id", "arn", "address", "access_ip_v4", "private_ip", "ipv4", "dns_name", "vip_port_id", "network.*.ip[0]"],
+  ...["metadata[0].name", "metadata[0].uid", "object.spec.v4Ip", "object.spec.v4IpAddress"],
+];
 
 export function assignedValue(attribute: string, object: string): string {
   const digest = createHash("sha256").update(object).digest();

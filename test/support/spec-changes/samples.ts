@@ -177,6 +177,8 @@ function cloudSamples({ cloud, zones }: CloudValues): Samples {
           pod_traffic: "tunnelled",
         }),
         ...under("openstack", { external_network: "other", region: "RegionTwo", dns_nameservers: ["192.0.2.53"], key_pair: "ops" }),
+        ...under("kubevirt", { namespace: "other", context: "other", image_namespace: "images", storage_class: "fast" }),
+        ...under("kubevirt", { external_subnet: "other", external_gateway: "192.0.2.2", dns_nameservers: ["192.0.2.53"] }),
         ...{ "aws.key_name": "ops", "k2.key_name": "ops", "hcloud.balancer_type": "lb21", "hcloud.ssh_keys": ["ops"] },
       }),
     ),

@@ -10,7 +10,7 @@ const examples = readdirSync(join(root, "examples")).filter((name) => readdirSyn
 const ofClouds = examples.filter((name) => read(name, "main.ts").includes('variable("HONEST_IMAGE")'));
 
 it("are there for every cloud that has an account", () => {
-  expect(ofClouds.sort()).toEqual(["aws", "hetzner", "k2", "openstack"]);
+  expect(ofClouds.sort()).toEqual(["aws", "hetzner", "k2", "kubevirt", "openstack"]);
 });
 
 describe.each(ofClouds)("examples/%s", (name) => {

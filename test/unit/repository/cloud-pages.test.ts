@@ -11,7 +11,7 @@ const read = (name: string): string => readFileSync(join(root, "docs/clouds", `$
 const headings = (text: string): readonly string[] => [...text.matchAll(/^## (.+)$/gm)].map(([, heading = ""]) => heading);
 
 /** Pages by cloud; the local one's is the architecture itself, the preview is none. */
-const pages = { openstack: "openstack", aws: "aws", k2: "k2", hcloud: "hetzner" } as const;
+const pages = { openstack: "openstack", aws: "aws", k2: "k2", hcloud: "hetzner", kubevirt: "kubevirt" } as const;
 
 it("are there for every cloud that has an account", () => {
   expect(clouds.filter((cloud) => cloud !== "local" && cloud !== "preview").sort()).toEqual(Object.keys(pages).sort());

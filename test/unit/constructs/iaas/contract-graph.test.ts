@@ -66,7 +66,7 @@ describe.each(cases)("the graph of a cluster on $title", ({ cloud, want }) => {
     const early = resources.filter(({ lifecycle }) => lifecycle?.createBeforeDestroy).map(({ name }) => name);
     for (const name of early) for (const member of members) expect(all(name).has(member), `${name} → ${member}`).toBe(false);
     // a cloud whose balancer lists them in its own arguments has none
-    expect(members.length > 0).toBe(cloud !== "local" && cloud !== "preview");
+    expect(members.length > 0).toBe(!["local", "preview", "kubevirt"].includes(cloud));
   });
 
   it("builds the load balancer from fixed addresses: neither it nor the network depends on a machine", () => {

@@ -1,7 +1,7 @@
 // What a cluster opens, and what it leaves alone of what the user has.
 import { describe, expect, it } from "vitest";
 import { unhonoured } from "../../../../constructs/iaas/capabilities.js";
-import { type Arg, isText, refsIn, type VendorResource } from "../../../../constructs/iaas/resource.js";
+import { type Arg, type Args, isText, refsIn, type VendorResource } from "../../../../constructs/iaas/resource.js";
 import { clouds, clusterOn, publicControlPlanes, type Skips, theirs, unless, type Want, worldOf } from "../../../support/cloud-specs.js";
 
 /** Clouds without what a test is about. */
@@ -21,8 +21,9 @@ const waysOut: readonly (readonly [RegExp, string])[] = [
 
 /** Without what a resource says of ways out. */
 const inwards = ({ args, ...of }: VendorResource): VendorResource => {
-  const { egress: _, ...rest } = args;
-  return { ...of, args: rest };
+  const { egress: _, manifest, ...rest } = args;
+  const { egressRules: _rules, staticRoutes: _routes, ...spec } = (manifest as { readonly spec: Args } | undefined)?.spec ?? {};
+  return { ...of, args: { ...rest, spec } };
 };
 
 const everyText = (value: Arg): readonly string[] => {

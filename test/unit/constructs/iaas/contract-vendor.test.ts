@@ -20,6 +20,7 @@ const userData: Readonly<Record<CloudName, { readonly encoding: string; readonly
   k2: { encoding: "gzip_base64", most: 16_384, argument: "user_data_base64" },
   openstack: { encoding: "gzip_base64", most: 49_151, argument: "user_data" },
   hcloud: { encoding: "gzip_base64_text", most: 32_768, argument: "user_data" },
+  kubevirt: { encoding: "plain", most: 1_048_576, argument: "data.userdata" },
 };
 
 describe.each(clouds)("%s", (cloud) => {
@@ -70,7 +71,7 @@ describe.each(clouds)("%s", (cloud) => {
       expect(bytes, machine).toBeLessThanOrEqual(userDataBytes);
       expect(encodeUserData("x", userDataEncoding).text).toMatch(/^[A-Za-z0-9+/=]+$/);
       expect(text.length).toBeGreaterThan(1_000);
-      if (argument !== null) expect(byName.get(machine)?.args[argument], machine).toMatchObject({ attribute: "user_data" });
+      if (argument !== null) expect(byName.get(machine)?.args, machine).toHaveProperty(`${argument}.attribute`, "user_data");
     }
   });
 });

@@ -26,6 +26,7 @@ const noResource: Readonly<Partial<Record<CloudName, Readonly<Partial<Record<Blo
     firewall: "rules are part of the one firewall, which sees the public side only; between machines the network is open",
     address: "servers and the balancer take their private addresses by themselves",
   },
+  kubevirt: { firewall: "rules are part of the security groups" },
 };
 
 /** Every reference of an argument, with its attribute. */
@@ -96,6 +97,8 @@ describe.each(cases)("$title", ({ cloud, want }) => {
   /** What the resource says, or its subnet, or the subnet of the interface that it boots with. */
   function zoneOf(name: string): Arg | undefined {
     const args: Args = byName.get(name)?.args ?? {};
+    const [metadata] = Array.isArray(args.metadata) ? (args.metadata as readonly { readonly labels: Args }[]) : [];
+    if (metadata) return metadata.labels["honest-paas.dev/zone"];
     const said = ["availability_zone", "location", "zone", "triggers"].map((key) => args[key]).find((value) => value !== undefined);
     if (said !== undefined) return (said as { readonly zone?: string }).zone ?? said;
     const [next] = ["subnet_id", "primary_network_interface", "network_interface"].flatMap((key) => refsIn(args[key] ?? null));

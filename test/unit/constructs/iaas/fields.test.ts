@@ -93,7 +93,7 @@ const byCloud: Readonly<Record<string, Field>> = {
   "vpc_config.security_group_ids": { say: (cloud) => network({ security_group_ids: [theirs(cloud, "group")] }), on: allBut("local") },
   "vpc_config.firewall": {
     say: (cloud) => network({ firewall: "own", security_group_ids: [theirs(cloud, "group")] }),
-    on: allBut("local", "hcloud"),
+    on: allBut("local", "hcloud", "kubevirt"),
     at: "vpc_config",
   },
   "vpc_config.security_rules": {
@@ -102,7 +102,7 @@ const byCloud: Readonly<Record<string, Field>> = {
   },
   "vpc_config.egress": { say: () => network({ egress: "public" }), on: ["aws", "hcloud", "preview"] },
   "vpc_config.endpoint_public_access": { say: () => network(world), on: allBut("local") },
-  "vpc_config.endpoint_private_access": { say: () => network({ endpoint_private_access: false }), on: allBut("hcloud", "k2") },
+  "vpc_config.endpoint_private_access": { say: () => network({ endpoint_private_access: false }), on: allBut("hcloud", "k2", "kubevirt") },
   "vpc_config.public_access_cidrs": {
     say: () => network({ endpoint_public_access: true, public_access_cidrs: ["203.0.113.0/24"] }),
     on: allBut("local", "hcloud"),
@@ -110,7 +110,7 @@ const byCloud: Readonly<Record<string, Field>> = {
   },
   "vpc_config.endpoint_public_addresses": {
     say: () => network({ ...world, endpoint_public_addresses: ["address"] }),
-    on: allBut("local", "hcloud"),
+    on: allBut("local", "hcloud", "kubevirt"),
   },
 };
 

@@ -25,6 +25,7 @@ const noRootDisk: Skips = {
   preview: "null_resource has one argument",
   openstack: "the root disk is the flavor's, or one of a list of disks that is let be once a machine stands",
   hcloud: "the root disk comes with the machine type",
+  kubevirt: "the root disk is part of the VirtualMachine's manifest",
 };
 
 /** What a type calls its tags. */
@@ -55,8 +56,8 @@ describe.each(clouds)("on %s", (cloud) => {
       expect(cluster.controlPlane(letter).disk.terraformResourceType.startsWith(`${type}_`)).toBe(true);
     }
     expect([...cluster.machinesOf("web").values()]).toHaveLength(3);
-    expect(cluster.balancer.terraformResourceType).toMatch(/_(lb|loadbalancer_v2|load_balancer|local_balancer|resource)$/);
-    expect(cluster.network.terraformResourceType).toMatch(/_(network|network_v2|vpc|local_network|resource)$/);
+    expect(cluster.balancer.terraformResourceType).toMatch(/_(lb|loadbalancer_v2|load_balancer|local_balancer|resource|manifest)$/);
+    expect(cluster.network.terraformResourceType).toMatch(/_(network|network_v2|vpc|local_network|resource|manifest)$/);
   });
 
   it("overriding a machine's inputs is rejected: it would restart machines out of turn", () => {
@@ -102,9 +103,10 @@ describe.each(clouds)("on %s", (cloud) => {
       more: { control_plane: { ...(input.control_plane as object), extra_disks: { logs: { size_gib: 119 } } } },
     });
     const machines = blueprint.groups.find(({ name }) => name === "web")?.workers ?? [];
-    for (const { machine } of machines) expect(JSON.stringify(byName.get(machine)?.args), machine).toContain("217");
+    const argumentsOf = (machine: string): string => JSON.stringify([machine, `${machine}-vm`].map((name) => byName.get(name)?.args));
+    for (const { machine } of machines) expect(argumentsOf(machine), machine).toContain("217");
     for (const { machine, disk } of blueprint.controlPlanes) {
-      expect(JSON.stringify(byName.get(machine)?.args), machine).toContain("119");
+      expect(argumentsOf(machine), machine).toContain("119");
       // the etcd disk stays what it is
       expect(JSON.stringify(byName.get(disk)), disk).toBe(JSON.stringify(clusterOn(cloud, want).byName.get(disk)));
     }
@@ -113,7 +115,10 @@ describe.each(clouds)("on %s", (cloud) => {
   it.skipIf(noSchema[cloud] !== undefined)("tags are on all that takes some", () => {
     const { resources } = cloudSchema(cloud as Vendor);
     const tagged = clusterOn(cloud, { ...want, tags: { team: "platform" } }).vendors.filter(({ data }) => data !== true);
-    const takes = tagged.filter(({ type: of }) => tagArguments.some((argument) => resources[of]?.attributes[argument]?.optional));
+    const takes = tagged.filter(
+      // every Kubernetes object has labels
+      ({ type: of }) => cloud === "kubevirt" || tagArguments.some((argument) => resources[of]?.attributes[argument]?.optional),
+    );
     expect(takes.length).toBeGreaterThan(10);
     for (const { name, type: of, args } of takes) expect(JSON.stringify(args), `${name} (${of})`).toContain("platform");
   });

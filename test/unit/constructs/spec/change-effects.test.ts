@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { expectDocumentedEffect, fields, samplesOf, trialOf } from "../../../support/spec-changes/matrix.js";
 import { samplesOn } from "../../../support/spec-changes/samples.js";
 
-const clouds = ["hcloud", "openstack", "aws", "k2", "local"] as const;
+const clouds = ["hcloud", "openstack", "aws", "k2", "local", "kubevirt"] as const;
 
 it("has an x-change and a sample change (test/support/spec-changes/samples.ts) for every field", () => {
   expect([...fields].filter(([, node]) => !["in place", "roll", "replace"].includes(node["x-change"] ?? ""))).toEqual([]);
