@@ -1,4 +1,4 @@
-// A DER writer for the few types that X.509 certificates need. We issue only EC P-256 certificates, and a general library takes 110-140 ms
+// A DER writer for the few types that X.509 certificates need. We issue certificates only for EC P-256 keys, and a general library takes 110-140 ms
 // to load in every provider process (docs/decisions/0004-x509.md).
 
 const tagged = (tag: number, ...parts: readonly Uint8Array[]): Buffer => {

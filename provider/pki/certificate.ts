@@ -1,5 +1,5 @@
-// X.509 version 3 certificates with EC P-256 keys and ECDSA-SHA256 signatures.
-import { createHash, createPrivateKey, createPublicKey, type KeyObject, randomBytes, sign, X509Certificate } from "node:crypto";
+// X.509 version 3 certificates with EC P-256 keys and SHA-256 signatures. An imported CA may sign with RSA.
+import { createHash, createPrivateKey, type KeyObject, randomBytes, sign, X509Certificate } from "node:crypto";
 import { isIPv4 } from "node:net";
 import { bits, context, extension, integer, octets, oid, pem, sequence, set, time, utf8, yes } from "../base/der.js";
 import { newKeyPair, privateKeyPem } from "./key.js";
@@ -17,6 +17,8 @@ export interface Issued {
 }
 
 const ecdsaWithSha256 = sequence(oid("2a8648ce3d040302"));
+/** Its parameters are an explicit NULL. */
+const sha256WithRsa = sequence(oid("2a864886f70d01010b"), Buffer.from([0x05, 0x00]));
 
 /** Organizations precede the common name, as in Kubernetes' own certificates. */
 const name = ({ commonName, organizations = [] }: Subject): Buffer =>
@@ -55,23 +57,27 @@ interface Content {
 }
 
 function signed(content: Content, signer: KeyObject): string {
+  const algorithm = signer.asymmetricKeyType === "rsa" ? sha256WithRsa : ecdsaWithSha256;
   const serial = randomBytes(16);
   serial[0] = ((serial[0] ?? 0) & 0x7f) | 0x40;
   const body = sequence(
     context(0, true, integer(Buffer.from([2]))),
     integer(serial),
-    ecdsaWithSha256,
+    algorithm,
     content.issuer,
     sequence(time(content.notBefore), time(content.notAfter)),
     content.subject,
     content.publicKey.export({ type: "spki", format: "der" }),
     context(3, true, sequence(...content.extensions)),
   );
-  return pem("CERTIFICATE", sequence(body, ecdsaWithSha256, bits(0, sign("sha256", body, signer))));
+  return pem("CERTIFICATE", sequence(body, algorithm, bits(0, sign("sha256", body, signer))));
 }
 
-/** The authorityKeyIdentifier extension. */
-const signedBy = (signer: KeyObject): Buffer => extension("551d23", false, sequence(context(0, false, keyId(createPublicKey(signer)))));
+/** The authorityKeyIdentifier extension. OpenSSL requires the CA's own identifier, and programs derive those in different ways. */
+function signedBy(ca: string): readonly Buffer[] {
+  const id = subjectKeyId(ca);
+  return id === null ? [] : [extension("551d23", false, sequence(context(0, false, id)))];
+}
 
 /** The subjectAltName extension: iPAddress or dNSName. */
 const alternativeName = (host: string): Buffer =>
@@ -93,7 +99,7 @@ export function issueCertificate({ subject, notBefore, notAfter, issuer, serverN
           // clientAuth or serverAuth
           extension("551d25", false, sequence(oid(serverName === undefined ? "2b06010505070302" : "2b06010505070301"))),
           ...(serverName === undefined ? [] : [alternativeName(serverName)]),
-          signedBy(signer),
+          ...signedBy(issuer.cert),
         ];
   const named = name(subject);
   const content = { issuer: issuer ? issuerName(issuer.cert) : named, subject: named, notBefore, notAfter, publicKey, extensions };
@@ -113,7 +119,7 @@ export function crossSign(of: string, by: { readonly cert: string; readonly key:
     notBefore: new Date(validFrom),
     notAfter: new Date(Math.min(expiryOf(of).getTime(), expiryOf(by.cert).getTime())),
     publicKey,
-    extensions: [...authorityExtensions(publicKey), signedBy(signer)],
+    extensions: [...authorityExtensions(publicKey), ...signedBy(by.cert)],
   };
   return signed(content, signer);
 }
@@ -125,6 +131,26 @@ function issuerName(cert: string): Buffer {
   let at = enter(der, enter(der, 0));
   for (let skipped = 0; skipped < 5; skipped += 1) at = after(der, at);
   return Buffer.from(der.subarray(at, after(der, at)));
+}
+
+function subjectKeyId(cert: string): Buffer | null {
+  const der = new X509Certificate(cert).raw;
+  // TBSCertificate > [3] > Extensions > Extension > identifier, …, OCTET STRING > OCTET STRING
+  const extensions = children(der, enter(der, 0)).find((at) => der[at] === 0xa3);
+  for (const one of extensions === undefined ? [] : children(der, enter(der, extensions))) {
+    const [id = 0, ...rest] = children(der, one);
+    if (!der.subarray(id, after(der, id)).equals(oid("551d0e"))) continue;
+    const value = enter(der, rest.at(-1) ?? 0);
+    return der.subarray(enter(der, value), after(der, value));
+  }
+  return null;
+}
+
+/** The offsets of the elements of a constructed value. */
+function children(der: Buffer, parent: number): readonly number[] {
+  const found: number[] = [];
+  for (let at = enter(der, parent); at < after(der, parent); at = after(der, at)) found.push(at);
+  return found;
 }
 
 function header(der: Buffer, at: number): { readonly body: number; readonly end: number } {

@@ -5,7 +5,7 @@ import { isUtf16, utf16Problem } from "./encoding.js";
 import type { Fault } from "./fault.js";
 import { memoized } from "./memo.js";
 
-type Pem = { readonly pem: string; readonly fault?: never } | { readonly fault: Fault; readonly pem?: never };
+export type Pem = { readonly pem: string; readonly fault?: never } | { readonly fault: Fault; readonly pem?: never };
 
 interface Block {
   readonly label: string;

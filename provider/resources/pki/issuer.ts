@@ -26,7 +26,11 @@ function withDocuments(value: ObjectValue): ObjectValue {
   const { issuer_url: issuer = null, sa_pub: keys } = value;
   if (issuer === null) return { ...value, issuer_url: null, openid_configuration: null, jwks: null };
   if (typeof issuer !== "string") return { ...value, openid_configuration: unknown, jwks: unknown };
-  return { ...value, openid_configuration: discoveryDocument(issuer), jwks: typeof keys === "string" ? jwksOf(keys) : unknown };
+  return {
+    ...value,
+    openid_configuration: discoveryDocument(issuer, value.imported === true),
+    jwks: typeof keys === "string" ? jwksOf(keys) : unknown,
+  };
 }
 
 export function withIssuer(resource: Resource): Resource {

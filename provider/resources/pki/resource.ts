@@ -9,6 +9,7 @@ import type { Attribute } from "../../terraform/framework/schema.js";
 import { hasUnknown, isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
 import { deadlineExpiredWarning, detectBootstrap } from "./bootstrap.js";
 import { fixedDeadlineWarning, replacementDiagnostics, replacingChanges } from "./changes.js";
+import { importAttributes, importProblems, readFolder } from "./imported.js";
 import { withIssuer } from "./issuer.js";
 import { withKeyring } from "./keyring.js";
 import { guardCas } from "./replacement.js";
@@ -40,6 +41,7 @@ const kept = [
   "ticket_not_after",
   "expires_at",
   "born",
+  "imported",
 ];
 
 /** Minimum, maximum and the reason. 100 years is well within X.509's date range, and longer than any cluster runs. */
@@ -109,7 +111,7 @@ const unguarded: Resource = {
   schema: {
     version: 0,
     description:
-      "A cluster's certificate authorities (CAs, EC P-256) and service account keys. They are created once and stored in the Terraform state. Destroying the resource discards them. Once the cluster has bootstrapped, a plan that replaces the resource is refused.",
+      "A cluster's certificate authorities (CAs) and service account keys. They are created (EC P-256) or imported once, and stored in the Terraform state. Destroying the resource discards them. Once the cluster has bootstrapped, a plan that replaces the resource is refused.",
     attributes: {
       cluster: {
         type: "string",
@@ -168,6 +170,7 @@ const unguarded: Resource = {
           },
         },
       },
+      ...importAttributes,
       uid: computed("Unique ID of the cluster."),
       ca_cert: computed("Cluster CA, PEM."),
       ca_bundle: computed(
@@ -231,10 +234,12 @@ const unguarded: Resource = {
     if (prior === null || replacingChanges(prior, proposed).length > 0) {
       const replacement = prior === null ? [] : replacementDiagnostics(prior, proposed);
       if (replacement.some(({ severity }) => severity === "error")) return { planned: prior, diagnostics: replacement };
-      const planned = { ...proposed, generation: wanted?.number ?? 0, next: null, rotation_set: null };
-      return { planned, diagnostics: [...newClusterProblem(cluster, wanted), ...replacement] };
+      const imported = (proposed.import_folder ?? null) === null ? null : true;
+      const planned = { ...proposed, generation: wanted?.number ?? 0, next: null, rotation_set: null, imported };
+      const unreadable = await importProblems(null, proposed, clock.now());
+      return { planned, diagnostics: [...newClusterProblem(cluster, wanted), ...unreadable, ...replacement] };
     }
-    const problems = stepProblems(prior, wanted, trustSeen(held));
+    const problems = [...stepProblems(prior, wanted, trustSeen(held)), ...(await importProblems(prior, proposed, clock.now()))];
     if (problems.length > 0) return { planned: prior, diagnostics: problems };
     const same = Object.fromEntries(kept.map((name) => [name, prior[name] ?? null]));
     const generation = documentsGetNewCas(prior, wanted, held) && wanted ? wanted.number : Number(prior.generation ?? 0);
@@ -257,8 +262,13 @@ const unguarded: Resource = {
     const { expiryOf } = await import("../../pki/certificate.js");
     const { bundleOf } = await import("../../pki/bundle.js");
     const generation = rotationOf(planned.rotation)?.number ?? 0;
-    const made = createPki(text(planned.cluster), Number(planned.ca_hours), generation);
-    const deadline = new Date(clock.now() + Number(planned.ticket_minutes) * 60_000).toISOString().replace(/\.\d+Z$/, "Z");
+    const imported = typeof planned.import_folder === "string";
+    const made = imported
+      ? await readFolder(text(planned.import_folder), clock.now())
+      : createPki(text(planned.cluster), Number(planned.ca_hours), generation);
+    if ("severity" in made) return { state: null, diagnostics: [made] };
+    // Imported CAs belong to a running cluster, so nothing may ever bootstrap with them.
+    const deadline = new Date(imported ? 0 : clock.now() + Number(planned.ticket_minutes) * 60_000).toISOString().replace(/\.\d+Z$/, "Z");
     const expiries = [made.ca, made.clientCa, made.etcdCa, made.frontProxyCa].map((ca) => expiryOf(ca.cert).getTime());
     const bundle = bundleOf(made, { leafSeconds: leafSeconds(planned.leaf_lifetime ?? null), ticketNotAfter: deadline, generation });
     return {
@@ -279,7 +289,7 @@ const unguarded: Resource = {
         rotation_set: null,
         ticket_not_after: deadline,
         expires_at: new Date(Math.min(...expiries)).toISOString(),
-        born: false,
+        born: imported,
       },
     };
   },
