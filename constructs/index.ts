@@ -7,10 +7,20 @@ export { NodeGroup } from "./cdktf/node-group.js";
 export type { OidcIssuer } from "./cdktf/oidc-issuer.js";
 export type { OverrideValue } from "./cdktf/override.js";
 export { HonestProvider, type HonestProviderProps } from "./cdktf/provider.js";
+export { Shard, type ShardPriceProps, type ShardProps } from "./cdktf/shard.js";
 export { SpecError } from "./cdktf/spec-error.js";
 export type { ClusterCost } from "./iaas/cost/estimate.js";
 export { type AccessRule, openstackAccessRules, openstackControllerAccessRules } from "./iaas/openstack/access-rules.js";
 export type { MonthlyCost } from "./spec/cost.js";
-export type { AddonProps, AddonSpec, ClusterSpec, NodeGroupProps, NodeGroupSpec } from "./spec/gen/spec.js";
+export type {
+  AddonProps,
+  AddonSpec,
+  ClusterSpec,
+  NodeGroupProps,
+  NodeGroupSpec,
+  ShardAccessProps,
+  ShardGatewayProps,
+  ShardHandleProps,
+} from "./spec/gen/spec.js";
 export { type Problem, wordProblem } from "./spec/problem.js";
 export { defaultVersion, supportedVersions } from "./spec/version.js";

@@ -6,13 +6,21 @@ import { build } from "../blueprint/build.js";
 import { balancerId, networkId } from "../blueprint/network.js";
 import { betterKnown, unhonoured } from "../iaas/capabilities.js";
 import { type ClusterCost, estimateCost, estimateNodeGroupCost } from "../iaas/cost/estimate.js";
+import { gatewayArgs } from "../iaas/gateway.js";
 import { barrierName, pkiName } from "../iaas/honest-resources.js";
 import { clusterUrl } from "../iaas/map.js";
 import type { Mapping } from "../iaas/mapping.js";
 import { mappingOf } from "../iaas/registry.js";
-import type { VendorResource } from "../iaas/resource.js";
+import { type Arg, isRef, type VendorResource } from "../iaas/resource.js";
 import { inCamel } from "../spec/casing.js";
-import type { AddonProps, ClusterSpec, NodeGroupProps, ClusterProps as SpecProps } from "../spec/gen/spec.js";
+import type {
+  AddonProps,
+  ClusterSpec,
+  NodeGroupProps,
+  ShardAccessProps,
+  ShardGatewayProps,
+  ClusterProps as SpecProps,
+} from "../spec/gen/spec.js";
 import { sizeProblems } from "../spec/limits.js";
 import { normalize } from "../spec/normalize.js";
 import { parse } from "../spec/parse.js";
@@ -127,6 +135,26 @@ export class Cluster extends Construct implements ICluster {
   /** PEM CA certificates to verify the API server's certificate. It is a token, and changes during a CA rotation. */
   get clusterCaBundle(): string {
     return this.element(pkiName).getStringAttribute("ca_bundle");
+  }
+
+  /** Endpoint and CAs, as tokens, for a `Shard`. It includes the key that signs administrators' certificates. */
+  get adminAccess(): ShardAccessProps {
+    const of = (attribute: string): string => this.element(pkiName).getStringAttribute(attribute);
+    const serverName = withTokens(this.model.spec.access.server_name, undefined) ?? undefined;
+    const keys = { caBundle: of("ca_bundle"), clientCaCert: of("client_ca_cert"), clientCaKey: of("client_ca_key") };
+    return { endpoint: this.clusterEndpoint, serverName, ...keys };
+  }
+
+  /** The control plane nodes as the gateway of a `Shard`; null if the control plane is hosted. */
+  get gateway(): ShardGatewayProps | null {
+    const found = gatewayArgs(this.model.spec, build(this.model.spec));
+    if (found === null) return null;
+    const id = (arg: Arg): string | undefined =>
+      isRef(arg)
+        ? this.element(arg.resource).getStringAttribute(arg.attribute)
+        : withTokens((arg as string | null) ?? undefined, undefined);
+    const { addresses, cidr, cluster } = found;
+    return { ...withTokens({ addresses, cidr, cluster }, undefined), networkId: id(found.network_id), subnetId: id(found.subnet_id) };
   }
 
   /** The issuer of service account tokens and its documents; null without `workloadIdentity.issuerUrl`. */

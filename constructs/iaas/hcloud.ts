@@ -28,6 +28,8 @@ export const hcloud: Mapping = {
     // the API accepts only text; cloud-init's Hetzner datasource decodes base64
     userDataEncoding: "gzip_base64_text",
     balancerDetectionSeconds: detectionSeconds,
+    // All services of a load balancer share its targets.
+    hosted: { gatewayNeeds: ["network_id", "cluster"], sameNetwork: true, moves: false },
     nameLength: serverNameLength,
     names: { hcloud_server: hostName },
     capacityTypes: ["ON_DEMAND"],

@@ -4,6 +4,7 @@ import type { BlockOf } from "../../blueprint/block.js";
 import type { Context, MapBlock } from "../mapping.js";
 import { fitName } from "../names.js";
 import { type Arg, type Args, present, ref, type VendorResource } from "../resource.js";
+import { gatewayResources } from "./gateways.js";
 import { networkOf, parts } from "./network.js";
 import { groupsOf } from "./security.js";
 import { tagsOf } from "./tags.js";
@@ -22,40 +23,45 @@ export const targetsOf = (balancer: string, side: "" | "-public"): string => `${
 
 export const mapBalancer =
   (vendor: Vendor): MapBlock<"balancer"> =>
-  (block, context) =>
-    sidesOf(block).flatMap((side) => {
-      const name = fitName(`${block.name}${side}`, balancerName);
-      const tags = tagsOf(context, name);
-      return [
-        balancer(vendor, block, context, side, { name, ...tags }),
-        {
-          type: "aws_lb_target_group",
-          name: targetsOf(block.id, side),
-          args: {
-            name,
-            port: block.port,
-            protocol: "TCP",
-            vpc_id: context.idOf(networkOf(context).id),
-            ...vendor.targetGroup,
-            health_check: [{ ...vendor.healthCheck }],
-            ...tags,
-          },
+  (block, context) => {
+    const apiTargets = sidesOf(block).map((side) => targetsOf(block.id, side));
+    return [...balancers(vendor, block, context), ...gatewayResources(vendor, block, context, { apiTargets, nameLength: balancerName })];
+  };
+
+const balancers = (vendor: Vendor, block: Balancer, context: Context): readonly VendorResource[] =>
+  sidesOf(block).flatMap((side) => {
+    const name = fitName(`${block.name}${side}`, balancerName);
+    const tags = tagsOf(context, name);
+    return [
+      balancer(vendor, block, context, side, { name, ...tags }),
+      {
+        type: "aws_lb_target_group",
+        name: targetsOf(block.id, side),
+        args: {
+          name,
+          port: block.port,
+          protocol: "TCP",
+          vpc_id: context.idOf(networkOf(context).id),
+          ...vendor.targetGroup,
+          health_check: [{ ...vendor.healthCheck }],
+          ...tags,
         },
-        {
-          type: "aws_lb_listener",
-          name: `${block.id}${side}-listener`,
-          args: {
-            load_balancer_arn: ref(`${block.id}${side}`, "arn"),
-            port: block.port,
-            protocol: "TCP",
-            default_action: [vendor.forwardTo(ref(targetsOf(block.id, side), "arn"))],
-            ...tags,
-          },
+      },
+      {
+        type: "aws_lb_listener",
+        name: `${block.id}${side}-listener`,
+        args: {
+          load_balancer_arn: ref(`${block.id}${side}`, "arn"),
+          port: block.port,
+          protocol: "TCP",
+          default_action: [vendor.forwardTo(ref(targetsOf(block.id, side), "arn"))],
+          ...tags,
         },
-        ...(vendor.targets === "ip" ? addressTargets(block, context, side) : []),
-        ...(side === "-public" && closable(vendor, block, context).length ? [accessList(vendor, block, context)] : []),
-      ];
-    });
+      },
+      ...(vendor.targets === "ip" ? addressTargets(block, context, side) : []),
+      ...(side === "-public" && closable(vendor, block, context).length ? [accessList(vendor, block, context)] : []),
+    ];
+  });
 
 const accessName = `${publicBalancer}-access`;
 

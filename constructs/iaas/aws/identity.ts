@@ -71,5 +71,7 @@ export const identity =
       name: workerRole,
       policies: { sessions: sessionManager },
     };
-    return [controlPlane, ...(usesSsm(spec) ? [workers] : [])].flatMap((role) => roleWithProfile(role, context));
+    return [...(context.blueprint.controlPlanes.length > 0 ? [controlPlane] : []), ...(usesSsm(spec) ? [workers] : [])].flatMap((role) =>
+      roleWithProfile(role, context),
+    );
   };

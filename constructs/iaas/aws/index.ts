@@ -33,6 +33,10 @@ const mappingOf = (vendor: Vendor): Mapping => {
       userDataEncoding: "gzip_base64",
       balancerDetectionSeconds: detectionSeconds(vendor.healthCheck),
       instanceProfile: vendor.instanceProfile,
+      hosted:
+        vendor.targets === "ip"
+          ? { gatewayNeeds: [], sameNetwork: false, moves: true }
+          : { gatewayNeeds: ["network_id"], sameNetwork: true, moves: true },
       nameLength: 63,
       names: {
         aws_lb: balanced,
@@ -98,7 +102,10 @@ const mappingOf = (vendor: Vendor): Mapping => {
       publicHost: () => ref(publicBalancer, "dns_name"),
     },
     machines: { aws_instance: machineArguments },
-    check: (spec) => [...checkSpec(vendor)(spec), ...(vendor.instanceProfile ? [] : missingPoolCredentials(spec))],
+    check: (spec) => [
+      ...checkSpec(vendor)(spec),
+      ...(vendor.instanceProfile && spec.control_plane.mode !== "hosted" ? [] : missingPoolCredentials(spec)),
+    ],
     pool: mapPool(vendor),
     warn: (spec) => [...warnSpec(vendor)(spec), ...integrationWarnings(vendor, spec)],
     integration: integration(vendor),

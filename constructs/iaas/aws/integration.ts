@@ -12,8 +12,8 @@ export const integration = (vendor: Vendor) => (context: Context) => {
   const endpoint = (service: "ec2" | "elb") =>
     spec.cloud_integration?.endpoints?.[service] ?? (vendor.name === "k2" ? `https://${service}.${region}.k2.cloud` : null);
   // Given a VPC and a subnet, the controller does not ask the metadata service about its own machine.
-  const [first] = context.blocks("machine");
-  if (!first) throw new TypeError("a cluster without a machine");
+  const [first] = context.blocks("balancer");
+  if (!first) throw new TypeError("a cluster without a load balancer");
   return controllerSettings(spec, {
     region,
     network_id: context.idOf(networkOf(context).id),

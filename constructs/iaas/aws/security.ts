@@ -19,6 +19,8 @@ const groups: Readonly<Record<Side, { readonly name: string; readonly suffix: st
 
 const group = (side: Side): Arg => ref(groups[side].name, "id");
 
+export const balancerGroup = (): Arg => group("balancer");
+
 export const securityGroups =
   (vendor: Vendor) =>
   (context: Context): readonly VendorResource[] => {

@@ -1,6 +1,7 @@
 // The monthly cost of a spec at the user's prices. Pure: honest-paas has no prices of its own and asks no cloud for them.
 import { addCosts, costOf, type MonthlyCost, type Sum, total } from "../../spec/cost.js";
 import type { ClusterSpec, NodeGroupSpec } from "../../spec/gen/spec.js";
+import { hasMachines } from "../../spec/hosted.js";
 import { hasReference, holdsReference } from "../../spec/reference.js";
 import { type Charge, controlPlaneNodeCharges, networkCharges, workerCharges } from "./charges.js";
 
@@ -37,8 +38,12 @@ function priceOf(charge: Charge, pricing: Pricing): Sum {
 
 const sumOf = (charges: readonly Charge[], pricing: Pricing): Sum => total(charges.map((charge) => priceOf(charge, pricing)));
 
-const controlPlaneSum = (spec: ClusterSpec, pricing: Pricing): Sum =>
-  total([times(sumOf(controlPlaneNodeCharges(spec), pricing), spec.control_plane.replicas), sumOf(networkCharges(spec), pricing)]);
+function controlPlaneSum(spec: ClusterSpec, pricing: Pricing): Sum {
+  const { control_plane: wanted } = spec;
+  const nodes = times(sumOf(controlPlaneNodeCharges(spec), pricing), hasMachines(wanted) ? wanted.replicas : 0);
+  const hosted = wanted.hosted ? [missing("the hosted control plane, which its shard bills by use")] : [];
+  return total([nodes, ...hosted, sumOf(networkCharges(spec), pricing)]);
+}
 
 function groupSum(spec: ClusterSpec, group: NodeGroupSpec, pricing: Pricing): Sum {
   const { desired_size, max_size } = group.scaling_config;

@@ -2,6 +2,7 @@
 
 import { addressAt, contains, parseCidr } from "../../spec/cidr.js";
 import type { ClusterSpec } from "../../spec/gen/spec.js";
+import { hasMachines } from "../../spec/hosted.js";
 import type { Problem } from "../../spec/problem.js";
 import { hasReference } from "../../spec/reference.js";
 import { fixedUpTo, rangesFor, workersAtMost } from "../../spec/rules/networks.js";
@@ -21,7 +22,15 @@ const largestVolumeGib = 10_240;
 const mostInNetwork = 100;
 
 export function check(spec: ClusterSpec): readonly Problem[] {
-  return [...zones(spec), ...endpoint(spec), ...volumes(spec), ...range(spec), ...room(spec), ...ids(spec), ...ineffectiveFirewalls(spec)];
+  return [
+    ...zones(spec),
+    ...endpoint(spec),
+    ...(hasMachines(spec.control_plane) ? volumes(spec) : []),
+    ...range(spec),
+    ...room(spec),
+    ...ids(spec),
+    ...ineffectiveFirewalls(spec),
+  ];
 }
 
 function zones(spec: ClusterSpec): readonly Problem[] {
@@ -62,6 +71,17 @@ function endpoint(spec: ClusterSpec): readonly Problem[] {
           fix: "remove it, and keep other hosts out of the network",
         },
       ];
+  if (public_endpoint === "control_planes" && spec.control_plane.mode === "hosted")
+    return [
+      ...closed,
+      {
+        code: "cloud.unsupported",
+        path: ["iaas", "hcloud", "public_endpoint"],
+        message: "needs control plane machines, and a hosted control plane has none",
+        got: public_endpoint,
+        fix: 'set it to "balancer", or remove it',
+      },
+    ];
   if (!endpoint_public_access) return closed;
   if (public_endpoint === "control_planes")
     return spec.access.endpoint !== null

@@ -4,11 +4,13 @@ import type { BalancerBlock } from "../../blueprint/block.js";
 import { sortedSet } from "../../spec/reference.js";
 import type { Context, MapBlock } from "../mapping.js";
 import { present, ref, type VendorResource } from "../resource.js";
+import { gatewayResources } from "./gateways.js";
 import { egressDependencies } from "./network.js";
 import { labels } from "./tags.js";
 
 /** Octavia closes a connection after 50 idle seconds by default. Watches and `kubectl exec` sessions are idle for longer. */
 const quietMs = 3_600_000;
+const timeouts = { timeout_client_data: quietMs, timeout_member_data: quietMs } as const;
 
 /** A member is down after `max_retries_down` failed checks, `delay` seconds apart. */
 const check = { delay: 5, timeout: 3, max_retries: 2, max_retries_down: 2 } as const;
@@ -34,8 +36,7 @@ export const mapBalancer: MapBlock<"balancer"> = (block, context) => {
         protocol: "TCP",
         protocol_port: block.port,
         allowed_cidrs: allowed(context),
-        timeout_client_data: quietMs,
-        timeout_member_data: quietMs,
+        ...timeouts,
         tags,
       }),
     },
@@ -73,6 +74,7 @@ export const mapBalancer: MapBlock<"balancer"> = (block, context) => {
         }),
       };
     }),
+    ...gatewayResources(block, context, { apiPool: pool, timeouts, check }),
     ...block.publicAddresses.map((id): VendorResource => association(block, id, context)),
   ];
 };

@@ -1,6 +1,7 @@
 // Spec checks that are specific to OpenStack.
 import { addressAt, parseCidr } from "../../spec/cidr.js";
 import type { ClusterSpec } from "../../spec/gen/spec.js";
+import { hasMachines } from "../../spec/hosted.js";
 import type { Problem } from "../../spec/problem.js";
 import { fixedUpTo } from "../../spec/rules/networks.js";
 import { unused } from "../../spec/warnings/unused.js";
@@ -10,7 +11,7 @@ import { hasRouter, settings } from "./network.js";
 
 export function problems(spec: ClusterSpec): readonly Problem[] {
   const images: readonly (readonly [Problem["path"], string])[] = [
-    [["control_plane", "image"], spec.control_plane.image],
+    ...(hasMachines(spec.control_plane) ? [[["control_plane", "image"], spec.control_plane.image] as const] : []),
     ...Object.entries(spec.node_groups).map(([name, group]) => [["node_groups", name, "image"], group.image] as const),
   ];
   return [...pool(spec), ...missingRouter(spec), ...nameserverProblems(spec), ...images.flatMap(([path, image]) => imageId(path, image))];

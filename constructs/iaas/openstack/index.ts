@@ -19,6 +19,7 @@ export const openstack: Mapping = {
     userDataBytes: 49_149,
     userDataEncoding: "gzip_base64",
     balancerDetectionSeconds: detectionSeconds,
+    hosted: { gatewayNeeds: ["subnet_id"], sameNetwork: false, moves: true },
     nameLength: 63,
     capacityTypes: ["ON_DEMAND"],
     rootDisk: true,

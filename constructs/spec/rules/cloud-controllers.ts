@@ -35,6 +35,16 @@ const fieldsByCloud: Readonly<Partial<Record<CloudName, Fields>>> = {
   },
 };
 
+const awsKeys = ["credentials.access_key_id", "credentials.secret_access_key"];
+
+/** The controllers of a hosted cluster run on workers, where a role would be open to every pod in the host's network. */
+function fieldsOf(cloud: CloudName, { mode, hosted }: ClusterSpec["control_plane"]): Fields {
+  const fields = fieldsByCloud[cloud] ?? { required: [], fix: "its controllers need no settings" };
+  if (cloud !== "aws" || hosted === null) return fields;
+  const fix = "the controllers of a hosted cluster need the keys of an IAM user (docs/guides/hosted.md)";
+  return { required: mode === "hosted" ? awsKeys : [], optional: [...awsKeys, ...(fields.optional ?? [])], fix };
+}
+
 const pathOf = (field: string): Problem["path"] => ["cloud_integration", ...field.split(".")];
 
 const entriesOf = (name: string, fields: object | null): readonly (readonly [field: string, value: string])[] =>
@@ -62,11 +72,11 @@ function formatProblems(field: string, value: string): readonly Problem[] {
   return [];
 }
 
-export function cloudControllerRules({ cloud_integration: wanted, iaas }: ClusterSpec): readonly Problem[] {
+export function cloudControllerRules({ cloud_integration: wanted, iaas, control_plane }: ClusterSpec): readonly Problem[] {
   const cloud = cloudOf(iaas);
   // A preview stands for any cloud.
   if (wanted === null || cloud === "preview") return [];
-  const { required, optional = [], fix } = fieldsByCloud[cloud] ?? { required: [], fix: "its controllers need no settings" };
+  const { required, optional = [], fix } = fieldsOf(cloud, control_plane);
   const given = (["credentials", "endpoints", "images"] as const).flatMap((name) => entriesOf(name, wanted[name]));
   const isUsed = (field: string): boolean =>
     field.startsWith("images.") ? isControllerCloud(cloud) : required.includes(field) || optional.includes(field);

@@ -86,6 +86,18 @@ function networks({ vpc_config: own }: ClusterSpec, { name, gateway }: ShardHand
   ];
 }
 
+/** A member has no cloud role, and its network policy closes the metadata service. */
+const roles = (spec: ClusterSpec): readonly Problem[] =>
+  (["backup", "audit"] as const)
+    .filter((field) => spec.control_plane.hosted !== null && spec[field].target?.s3.instance_profile)
+    .map((field) =>
+      unused(
+        [field, "target", "s3", "instance_profile"],
+        "needs control plane machines",
+        "remove it, and set access_key_id and secret_access_key",
+      ),
+    );
+
 /** The shards of the spec, each with its path. */
 export const shardsIn = ({ control_plane }: ClusterSpec): readonly (readonly [ShardHandleSpec, Problem["path"]])[] =>
   (["hosted", "move"] as const).flatMap((field) => {
@@ -95,6 +107,7 @@ export const shardsIn = ({ control_plane }: ClusterSpec): readonly (readonly [Sh
 
 export const hostedRules = (spec: ClusterSpec): readonly Problem[] => [
   ...ends(spec.control_plane),
+  ...roles(spec),
   ...shardsIn(spec).flatMap(([shard, path]) => [
     ...gatewayProblems(shard.gateway, [...path, "gateway"]),
     ...networks(spec, shard),

@@ -75,7 +75,7 @@ export function ec2Api(access: CloudAccess, caller: Caller, host: Host): Ec2Call
     accessKeyId: setting(credentials, "access_key_id"),
     secretAccessKey: setting(credentials, "secret_access_key"),
   });
-  const keysOf = cloud === "k2" ? given : awsCredentials(caller, host);
+  const keysOf = cloud === "k2" || credentials.access_key_id !== undefined ? given : awsCredentials(caller, host);
   return async <T>(action: string, parameters: Readonly<Record<string, Parameters>>, signal: AbortSignal): Promise<T> => {
     const url = endpointOf(access, host);
     const body = new URLSearchParams([...flattened({ Action: action, Version: "2016-11-15", ...parameters }, "")]).toString();

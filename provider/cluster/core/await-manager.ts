@@ -21,7 +21,7 @@ export const waitingReasons = (pods: readonly KubeObject[]): readonly string[] =
   ),
 ];
 
-function isRolledOut(deployment: KubeObject | undefined): boolean {
+export function isRolledOut(deployment: KubeObject | undefined): boolean {
   const status = (deployment?.status ?? {}) as Readonly<Record<string, number | undefined>>;
   const current = status.observedGeneration === deployment?.metadata.generation && status.updatedReplicas === status.replicas;
   return current && (status.availableReplicas ?? 0) > 0;

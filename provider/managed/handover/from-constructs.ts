@@ -24,7 +24,7 @@ export interface Found extends Omit<Bundle, "kit" | "made"> {
   readonly outputs: readonly string[];
 }
 
-export const isOwnType = (type: string): boolean => tracksCluster(type) || /^honest_local_\w+$/.test(type);
+export const isOwnType = (type: string): boolean => tracksCluster(type) || /^honest_(local_\w+|hosted_slot)$/.test(type);
 
 /** Converts private data to the inventory's form: JSON for this provider's resources, base64 for a cloud provider's. */
 export function privateOf(type: string, held: string | undefined): unknown {

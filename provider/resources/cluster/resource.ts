@@ -8,11 +8,12 @@ import { placeOf } from "../../managed/state/paths.js";
 import { parseStoredSpec } from "../../managed/stored-spec.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { appliedValues, clusterValues } from "../composite/cluster-values.js";
+import { appliedValues, clusterValues, gatewayOf } from "../composite/cluster-values.js";
 import { clusterSeen } from "../composite/clusters-seen.js";
 import { candidateOf, neighborProblems } from "../composite/neighbors.js";
 import { managedResource } from "../composite/resource.js";
 import type { VendorFactory } from "../composite/session.js";
+import { inventoryOf } from "../composite/work.js";
 import { type CaHolder, guardCas } from "../pki/replacement.js";
 import { isObject, text } from "../shared/decode.js";
 import { isProtected, planCluster, protectedError, wasReady } from "./plan.js";
@@ -59,4 +60,18 @@ const holderOf = (value: ObjectValue): CaHolder => ({
   running: typeof value.inventory === "string" && wasReady(value),
 });
 
-export const honestCluster = (makers: VendorFactory): Resource => guardCas(unguarded(makers), { holderOf, namedByAddress: false });
+/** A state from before the attribute gets it at its next refresh, so that the cluster can host a shard without a change of its own. */
+const withGateway = (resource: Resource): Resource => ({
+  ...resource,
+  async read(request, context) {
+    const response = await resource.read(request, context);
+    const { state } = response;
+    if (state === null || isObject(state.gateway) || typeof state.inventory !== "string") return response;
+    const [{ spec }, inventory] = [parseStoredSpec(plainInputs(clusterInputs, state)), inventoryOf(state)];
+    const gateway = spec ? gatewayOf(spec, (name) => inventory[name]?.current?.attributes) : null;
+    return { ...response, state: { ...state, gateway: hasUnknown(gateway) ? null : gateway } };
+  },
+});
+
+export const honestCluster = (makers: VendorFactory): Resource =>
+  guardCas(withGateway(unguarded(makers)), { holderOf, namedByAddress: false });

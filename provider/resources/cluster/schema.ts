@@ -6,6 +6,7 @@ import { costAttribute } from "../composite/cost.js";
 import { handleAttribute } from "../composite/handle.js";
 import { oidcIssuerAttribute } from "../composite/oidc-issuer.js";
 import { outcomeAttributes } from "../composite/outcome-attributes.js";
+import { gatewayOutput } from "../shard/schema.js";
 import { accessAttributes } from "../shared/access.js";
 import { timeoutsAttribute } from "../shared/decode.js";
 
@@ -42,6 +43,7 @@ export const clusterResourceSchema: Schema = {
         ),
       },
     },
+    gateway: gatewayOutput,
     oidc_issuer: oidcIssuerAttribute,
     platform_version: { type: "string", computed: true, description: "Version of honest-paas that last changed the cluster." },
     handle: handleAttribute,

@@ -1,8 +1,11 @@
 // Computes the attributes of honest_cluster from its objects.
 
+import { build } from "../../../constructs/blueprint/build.js";
+import { gatewayArgs } from "../../../constructs/iaas/gateway.js";
 import { pkiName } from "../../../constructs/iaas/honest-resources.js";
 import { clusterUrl } from "../../../constructs/iaas/map.js";
 import { mappingOf } from "../../../constructs/iaas/registry.js";
+import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import type { Change } from "../../managed/change.js";
 import { type Evaluated, forGroups, neededByGroups } from "../../managed/evaluate.js";
 import type { Json } from "../../managed/input.js";
@@ -39,6 +42,9 @@ export const appliedValues =
 const endpointOf = ({ spec, blueprint }: Evaluated, lookUp: LookUp): Value =>
   resolve(clusterUrl(spec, blueprint, mappingOf(spec)), (name) => lookUp(name) ?? unknown);
 
+export const gatewayOf = (spec: ClusterSpec, lookUp: LookUp, blueprint = build(spec)): Value =>
+  resolve(gatewayArgs(spec, blueprint), (name) => lookUp(name) ?? unknown);
+
 export function clusterValues(evaluated: Evaluated, input: Json, lookUp: LookUp): ObjectValue {
   const { spec, blueprint } = evaluated;
   const endpoint = endpointOf(evaluated, lookUp);
@@ -56,6 +62,7 @@ export function clusterValues(evaluated: Evaluated, input: Json, lookUp: LookUp)
       client_ca_key: of("client_ca_key"),
       server_name: blueprint.endpoint.serverName,
     },
+    gateway: gatewayOf(spec, lookUp, blueprint),
     oidc_issuer: oidcIssuerOf(spec, lookUp),
     platform_version: version,
     handle: handleOf(forGroups(input), neededByGroups(spec, input), lookUp),

@@ -13,7 +13,7 @@ type Attributes = Readonly<Record<string, Attribute>>;
 
 export const shardTimeouts = { create: "10m", update: "10m", delete: "10m" } as const;
 
-export const gatewayAttributes: Attributes = {
+const gatewayAttributes: Attributes = {
   addresses: {
     type: { list: "string" },
     required: true,
@@ -29,6 +29,13 @@ const outputs = (attributes: Attributes): Attributes =>
   Object.fromEntries(
     Object.entries(attributes).map(([name, { required: _, optional: __, ...attribute }]) => [name, { ...attribute, computed: true }]),
   );
+
+/** The attribute of honest_cluster. */
+export const gatewayOutput: Attribute = {
+  computed: true,
+  description: "The control plane nodes as the `gateway` of an honest_shard. Null if the control plane is hosted.",
+  nested: { mode: "single", attributes: outputs(gatewayAttributes) },
+};
 
 export const shardSchema: Schema = {
   version: 0,

@@ -30,15 +30,17 @@ const isExtraTag = (key: string): boolean => !/=|^(CSIVolume(Snapshot)?Name$|ebs
 export function awsControllers(input: CloudInput): CloudControllers {
   const { cluster, settings, credentials, volumes } = input;
   const onAws = input.cloud === "aws";
+  // A hosted cluster on AWS has keys too.
+  const usesRole = onAws && credentials.access_key_id === undefined;
   const ca = caFile(input);
   const keys = { AWS_ACCESS_KEY_ID: "access_key_id", AWS_SECRET_ACCESS_KEY: "secret_access_key" };
-  const env = { AWS_REGION: settings.region ?? null, AWS_CA_BUNDLE: ca.path, AWS_EC2_METADATA_DISABLED: onAws ? null : "true" };
-  const access = onAws ? { needsMetadata: true } : { needsMetadata: false, secretEnv: keys };
+  const env = { AWS_REGION: settings.region ?? null, AWS_CA_BUNDLE: ca.path, AWS_EC2_METADATA_DISABLED: usesRole ? null : "true" };
+  const access = usesRole ? { needsMetadata: true } : { needsMetadata: false, secretEnv: keys };
   const tags = [...settingsBelow(input, "tag").filter(([key]) => isExtraTag(key)), ["honest-paas.dev/cluster", cluster]];
   const endpoint = `--endpoint=unix://${socketPath}`;
   return {
     files: { "cloud.conf": cloudConfig(input), ...ca.files },
-    secrets: onAws ? {} : credentials,
+    secrets: usesRole ? {} : credentials,
     controller: { provider: "aws", args: [`--cloud-config=${configFolder}/cloud.conf`], env, annotatesServices: false, ...access },
     driver: {
       name: "ebs.csi.aws.com",

@@ -4,6 +4,7 @@ import { systemNamespace } from "../../../kube/object.js";
 import { type Outcome, ok } from "../../../kube/outcome.js";
 import { done, notYet, poll } from "../../../kube/poll.js";
 import { type OperationOptions, waitOptions } from "../../membership/operation.js";
+import { isRolledOut } from "../await-manager.js";
 import { daemonSetNames } from "./workload.js";
 
 /** Enough to pull five images. */
@@ -27,7 +28,15 @@ export async function awaitControllers(client: KubeClient, options: OperationOpt
         { signal: options.signal },
       );
       if (!found.ok) return found;
-      if (!found.value) continue;
+      if (!found.value) {
+        // With a hosted control plane it is a Deployment.
+        const key = { apiVersion: "apps/v1", kind: "Deployment", name, namespace: systemNamespace };
+        const single = await client.get(key, { signal: options.signal });
+        if (!single.ok) return single;
+        if (!single.value || isRolledOut(single.value)) continue;
+        reason = `${name} has no running pod of its current version; see kubectl -n ${systemNamespace} logs deployment/${name} --all-containers`;
+        return ok(notYet(reason));
+      }
       const status = (found.value.status ?? {}) as DaemonSetStatus;
       const { observedGeneration = 0, desiredNumberScheduled = 0, updatedNumberScheduled = 0, numberAvailable = 0 } = status;
       const old = desiredNumberScheduled - updatedNumberScheduled;
