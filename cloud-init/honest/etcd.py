@@ -4,7 +4,7 @@ import json
 import os
 import time
 
-from honest import birth, disk, peer
+from honest import birth, disk, peer, prepare
 from honest.document import flags, load
 from honest.escape_control_plane import environment_value
 from honest.host import PKI, STATE, StageError, Waiting, in_container, now, patiently, read_json, run, unit, write, write_json
@@ -109,6 +109,9 @@ def settle(doc):
     number, start, ticket = doc["etcd"]["number"], read_json(peer.START), ticket_problem
     if peer.has_data() and start and start["number"] == number:
         return
+    if "joins" in doc:
+        # the agent joins this machine to a hosted control plane, and must be fetched from there: through the balancer, as by a worker
+        prepare.endpoint(dict(doc, node={"role": "worker"}))
     name, members, held = doc["node"]["name"], doc["members"], disk.number()
     if held > number:
         raise StageError("the etcd disk has restore number %d, but this node has the older %d: apply again" % (held, number))

@@ -11,6 +11,8 @@ PKI = "/etc/kubernetes/pki/etcd/"
 ANSWER_SECONDS = 4
 # by address
 links = {}
+# during a migration: whether the members on the other side answer, by host. Only their peer port can be reached
+remote = {}
 
 
 def etcdctl(*args, endpoints="https://127.0.0.1:2379", timeout=20):
@@ -35,6 +37,8 @@ def ask(address, path, body):
 
 def answers(address):
     """Whether that member takes part: a read that a majority has to confirm, as etcdctl endpoint health does it."""
+    if address in remote:
+        return remote[address]
     return ask(address, "/v3/kv/range", {"key": base64.b64encode(b"health").decode()}) is not None
 
 
@@ -84,7 +88,8 @@ def address_of(url):
 def addresses(name):
     """Addresses of the members other than `name`, learners left out; none when the local member cannot say."""
     others = [m for m in listed() or [] if m.get("name") != name and not m.get("isLearner")]
-    return [address_of(url) for url in sorted(url for m in others for url in m.get("clientURLs") or [])]
+    found = [address_of(url) for url in sorted(url for m in others for url in m.get("clientURLs") or [])]
+    return [address for address in found if address not in remote]
 
 
 def needed(name):

@@ -23,6 +23,8 @@ from distress import Distress  # noqa: E402
 from heal import Healer  # noqa: E402
 from interruption import Interruption, is_aws_instance  # noqa: E402
 from keeper import Keeper, boot_stage_is_done  # noqa: E402
+from konnectivity import Konnectivity  # noqa: E402
+from move_machine import MachineMove  # noqa: E402
 from observe import KUBELET  # noqa: E402
 from policy import Policy  # noqa: E402
 from trust import Trust  # noqa: E402
@@ -160,7 +162,19 @@ class Rounds:
         self.spent, self.registration = finish(doc, node), kubelet.Registration(node)
         self.policy = Policy(api)
         self.healer = Healer(api, doc, node, self.policy)
-        self.duties = duties_of(api, doc, node, self.policy, self.healer)
+        self.move = MachineMove(doc, self.policy) if control_plane(doc) else None
+        # the provider waits for what these note, so a change is reported at once
+        self.prompt, self.noted = [Konnectivity(api, doc, self.policy)] + ([self.move] if self.move else []), None
+        self.duties = duties_of(api, doc, node, self.policy, self.healer) + self.prompt
+
+    def active(self):
+        """A machine that a migration has taken out of service must not repair, renew or back up what it has stopped."""
+        paused = ()
+        if self.move and self.move.out:
+            paused = (Trust, Keeper, Healer, Backup, Unstarted, ApiServer)
+        elif self.move and self.move.moving:
+            paused = (Unstarted,)
+        return [duty for duty in self.duties if not isinstance(duty, paused)]
 
     def certificate_requests(self):
         # where it fails, the next round begins at the start
@@ -175,6 +189,10 @@ class Rounds:
             self.reported = 0.0
 
     def report(self):
+        noted = [duty.notes() for duty in self.prompt]
+        if self.noted not in (None, noted):
+            self.reported = 0.0
+        self.noted = noted
         if time.time() - self.reported < REPORT_SECONDS:
             return
         more = {}
@@ -199,7 +217,7 @@ class Rounds:
         self.healer.say_elsewhere(cause)
 
     def once(self):
-        steps = [(type(duty).__name__, lambda duty=duty: duty.round(time.time())) for duty in self.duties]
+        steps = [(type(duty).__name__, lambda duty=duty: duty.round(time.time())) for duty in self.active()]
         steps.insert(0, ("policy", lambda: self.policy.read(time.time())))
         if control_plane(self.doc):
             steps.append(("requests", self.requests))

@@ -12,11 +12,12 @@ SECONDS = 30
 class Policy:
     def __init__(self, api):
         self.api, self.data, self.at = api, {}, 0.0
+        self.seconds = SECONDS
 
     def read(self, now):
         """Asks again when the last answer is old. What cannot be read leaves the one before in force."""
         # a clock that was set back must not hold it up
-        if self.at <= now < self.at + SECONDS:
+        if self.at <= now < self.at + self.seconds:
             return
         self.at = now
         try:

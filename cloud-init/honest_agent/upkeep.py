@@ -12,6 +12,7 @@ from collections.abc import Callable
 from honest import kernel, network, prepare
 from honest.host import CRICTL, CRICTL_CONFIG, STATE, StageError, read, read_json, run, write
 from honest.shapes import Document
+from hosts_file import MOVED_OUT
 
 EVERY_SECONDS = 30
 RETRY_INSTALL_SECONDS = 600
@@ -57,7 +58,8 @@ class Upkeep:
             print("the metadata guard was missing or unprotected; it is restored", flush=True)
 
     def hosts(self, now: float) -> None:
-        prepare.endpoint(self.doc)
+        if not os.path.exists(MOVED_OUT):
+            prepare.endpoint(self.doc)
 
     def forwarding(self, now: float) -> None:
         kernel.apply(kernel.NAMESPACED)

@@ -38,6 +38,9 @@ class Member:
         self.peer_url: str = doc["peer_url"]
         # why etcd may not start yet; None once it may
         self.waiting: str | None = "the agent is starting"
+        # the request of a migration, and the peer URLs by name with which it lets this member start as a learner
+        self.migration: Document = {}
+        self.invitation: dict[str, str] | None = None
         self.report_now = threading.Event()
 
     @property

@@ -2,13 +2,21 @@
 
 from __future__ import annotations
 
+import contextlib
 import http.client
 import os
+import select
 import socket
 import ssl
+import threading
 import urllib.request
 
-PROXY = "/run/konnectivity/proxy.sock"
+from honest.host import PKI
+from move_probe import context_of
+
+# as in provider/cluster/konnectivity/server.ts
+PROXY = ("127.0.0.1", 8131)
+FILES = (PKI + "/etcd/ca.crt", PKI + "/konnectivity-proxy.crt", PKI + "/konnectivity-proxy.key")
 LONGEST_ANSWER = 4096
 
 
@@ -19,10 +27,10 @@ def is_direct(host: str) -> bool:
 
 def tunnel(host: str, port: int, timeout: float | None) -> socket.socket:
     """Raises OSError if no node is connected, or if the node cannot reach the address."""
-    stream = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+    with socket.create_connection(PROXY, timeout) as plain:
+        plain.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        stream = context_of(FILES).wrap_socket(plain, server_hostname=PROXY[0])
     try:
-        stream.settimeout(timeout)
-        stream.connect(PROXY)
         target = ("[%s]:%d" if ":" in host else "%s:%d") % (host, port)
         stream.sendall(("CONNECT %s HTTP/1.1\r\nHost: %s\r\n\r\n" % (target, target)).encode())
         head = b""
@@ -35,7 +43,21 @@ def tunnel(host: str, port: int, timeout: float | None) -> socket.socket:
     except BaseException:
         stream.close()
         raise
-    return stream
+    # Python cannot put TLS inside TLS, so the caller gets a plain socket
+    near, far = socket.socketpair()
+    near.settimeout(timeout)
+    threading.Thread(target=relay, args=(stream, far), daemon=True).start()
+    return near
+
+
+def relay(stream: ssl.SSLSocket, far: socket.socket) -> None:
+    with stream, far, contextlib.suppress(OSError):
+        while True:
+            source = stream if stream.pending() else select.select([stream, far], [], [])[0][0]
+            data = source.recv(65536)
+            if not data:
+                return
+            (far if source is stream else stream).sendall(data)
 
 
 def connect(host: str, port: int, timeout: float = 10) -> socket.socket:

@@ -66,6 +66,8 @@ def issue(doc: Document, leaf: Document, lifetime: int, now: float) -> None:
     path, ca = "%s/%s" % (PKI, leaf["name"]), "%s/%s" % (PKI, leaf["ca"])
     subject = "".join("/O=" + group for group in leaf.get("organizations", [])) + "/CN=" + leaf["common_name"]
     names = [*leaf.get("names", []), *([doc["host"]] if leaf["name"] in WITH_OWN_HOST else [])]
+    # a migration tells by this name which member answers behind the load balancer
+    names += [doc["node"]["name"]] if leaf["name"] == "apiserver" else []
     key = ["-key", path + ".key"]
     if not os.path.exists(path + ".crt"):
         key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-keyout", path + ".key"]

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import os
-import socket
 import time
 
 import etcd
+import member_migration
 import member_start as start
 import member_volume as volume
 from honest import peer
 from honest.host import StageError
 from honest.shapes import Document
-from member import API_PORT, Member
+from member import Member
 
 LOOK_SECONDS = 5
 # the API server's shutdown delay, and a minute for its requests
@@ -98,6 +98,11 @@ class Membership:
         if volume.lost_data():
             member.management.delete_pod()
             return
+        if member_migration.under_way(member):
+            # etcd starts only with the present member list, which may have changed since the invitation
+            if member.invitation and not volume.has_data():
+                start.configure(member, "existing", member.invitation)
+            return
         found = start.ask_others(member)
         if found is None:
             return
@@ -112,23 +117,17 @@ class Membership:
             etcd.ask(host, "/v3/cluster/member/promote", {"ID": entry["ID"]})
 
 
-def api_server_listens() -> bool:
-    try:
-        socket.create_connection(("127.0.0.1", API_PORT), 3).close()
-    except ConnectionRefusedError:
-        return False
-    except OSError:
-        return True
-    return True
-
-
 def before_etcd_stops(member: Member) -> None:
     """etcd's preStop hook, which the kubelet calls while the API server still drains. On a plain stop etcd hands leadership over itself."""
     if not member.leaving:
         return
     end = time.monotonic() + member.doc["shutdown_delay_seconds"] + DRAIN_SECONDS
-    while api_server_listens() and time.monotonic() < end:
+    while member_migration.api_server_listens() and time.monotonic() < end:
         time.sleep(0.2)
+    if member_migration.under_way(member):
+        while member.leaving and not os.path.exists(volume.REMOVED) and time.monotonic() < end:
+            time.sleep(0.2)
+        return
     while time.monotonic() < end + 10:
         found = start.ask_others(member)
         entry = start.own_entry(member, found[1]) if found else None

@@ -53,9 +53,8 @@ def number_at(host: str) -> int | None:
 
 def ask_others(member: Member) -> tuple[str, list[Document]] | None:
     """The first other member that has a quorum, and etcd's members as it lists them."""
-    own = (host for host in member.siblings() if number_at(host) == member.doc["etcd"]["number"])
-    for hosts in (own, member_migration.foreign_hosts(member)):
-        for host in hosts:
+    for host in member.siblings():
+        if number_at(host) == member.doc["etcd"]["number"]:
             found = etcd.ask(host, "/v3/cluster/member/list", {"linearizable": True})
             if found is not None:
                 return host, found["members"]
@@ -73,9 +72,6 @@ def join(member: Member, host: str, listed: list[Document]) -> None:
         removed = etcd.ask(host, "/v3/cluster/member/remove", {"ID": entry["ID"]})
         raise Waiting("the volume is empty; %s the previous etcd member of this name" % ("removed" if removed else "cannot yet remove"))
     if entry is None:
-        blocker = member_migration.join_blocker(member)
-        if blocker:
-            raise Waiting(blocker)
         added = etcd.ask(host, "/v3/cluster/member/add", {"peerURLs": [member.peer_url], "isLearner": True})
         if added is None:
             raise Waiting("etcd takes one learner at a time, and only after all members have been connected for 5 s")
@@ -88,7 +84,7 @@ def start_blocker(member: Member) -> str | None:
     """Why this member may not start a cluster, or None."""
     settings, first = member.settings, min(member.settings["members"])
     if settings["move"]:
-        return member_migration.join_blocker(member) or "no member of the running cluster answers"
+        return "no member of the running cluster answers"
     if not (settings["restore"] if member.doc["etcd"]["number"] else settings["may_bootstrap"]):
         return LOST
     if member.name != first:
@@ -126,6 +122,12 @@ def admit(member: Member) -> None:
         configure(member, "existing")
         return
     member.management.refresh()
+    if member_migration.under_way(member):
+        if member.invitation is None:
+            raise Waiting("the migration has not added it to etcd")
+        volume.set_aside(member.doc)
+        configure(member, "existing", member.invitation)
+        return
     if member.name not in member.settings["members"]:
         raise Waiting("it has left etcd")
     blocker = start_blocker(member)
