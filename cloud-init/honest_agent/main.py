@@ -189,7 +189,7 @@ class Rounds:
             self.reported = 0.0
 
     def report(self):
-        noted = [duty.notes() for duty in self.prompt]
+        noted = [duty.notes() for duty in self.duties if duty in self.prompt or (isinstance(duty, Backup) and asked.snapshot())]
         if self.noted not in (None, noted):
             self.reported = 0.0
         self.noted = noted

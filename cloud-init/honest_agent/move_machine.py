@@ -10,6 +10,7 @@ import shutil
 import threading
 import time
 
+import asked
 import etcd
 import hosts_file
 import retire
@@ -155,7 +156,9 @@ class MachineMove:
         return self.move.notes()
 
     def round(self, now: float) -> None:
-        self.policy.seconds = POLICY_SECONDS if self.request.get("state") in ("preparing", "moving") else SECONDS
+        # a migration begins with a request for a snapshot, which arrives sooner than the policy
+        eager = self.request.get("state") in ("preparing", "moving") or asked.snapshot()
+        self.policy.seconds = POLICY_SECONDS if eager else SECONDS
         wanted = self.policy.part("move") if self.policy.data else self.request
         if wanted or self.request:
             self.machine.name_peers(wanted)

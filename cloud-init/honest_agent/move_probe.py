@@ -10,6 +10,7 @@ import ssl
 import time
 import urllib.parse
 from collections.abc import Callable, Iterator
+from typing import cast
 
 from honest.shapes import Document
 from move_step import Link, Peer
@@ -75,7 +76,7 @@ class Probe:
         """The names in the certificate of the API server that the load balancer chose, if it is ready. One is its member's name."""
         try:
             with self.https(endpoint["address"], endpoint["port"], endpoint["name"], (self.ca,)) as connection:
-                certificate: Document = connection.sock.getpeercert()
+                certificate: Document = cast(ssl.SSLSocket, connection.sock).getpeercert() or {}
                 get(connection, "/readyz")
                 return {value for kind, value in certificate["subjectAltName"] if kind == "DNS"}
         except UNREACHABLE:

@@ -2,6 +2,7 @@
 // the pod network before what depends on it.
 import { createHash } from "node:crypto";
 import type { KubeObject } from "../../kube/object.js";
+import { tunnelsOf } from "../konnectivity/tunnels.js";
 import { agentObject } from "./agent.js";
 import { backupKeysObject } from "./backup.js";
 import { coredns } from "./coredns.js";
@@ -17,11 +18,12 @@ export const coreInventory = "honest-paas-inventory";
 export function coreObjects(input: CoreInput): readonly KubeObject[] {
   // Hosted members have their keys from the management cluster, and the cluster's admins must not be able to read them.
   const holdsKeys = input.hosted?.hasControlPlaneNodes !== false;
+  const tunnels = input.konnectivityPort === undefined ? undefined : tunnelsOf(input.endpointName, [input.konnectivityPort]);
   return [
     ...rbacObjects(),
     ...adminObjects(input.adminGroups ?? []),
     ...(input.backupKeys && holdsKeys ? [backupKeysObject(input.backupKeys)] : []),
-    ...(input.certificates ? [policyObject(input.certificates, input.selfHeal ?? true, input.backup)] : []),
+    ...(input.certificates ? [policyObject(input.certificates, input.selfHeal ?? true, input.backup, tunnels)] : []),
     ...(input.rotation ? rotationObjects(input.rotation).filter(({ kind }) => holdsKeys || kind !== "Secret") : []),
     ...(input.agent ? [agentObject(input.agent)] : []),
     ...kubeProxy(input),

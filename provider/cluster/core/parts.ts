@@ -27,6 +27,8 @@ export interface CoreInput {
   readonly backupKeys?: BackupKeys | undefined;
   /** Set if the control plane is hosted. It still has nodes while it migrates from them. */
   readonly hosted?: { readonly hasControlPlaneNodes: boolean };
+  /** The endpoint's port for konnectivity agents. If unset, nodes run none. */
+  readonly konnectivityPort?: number;
   /** Groups that are bound to cluster-admin. @default none */
   readonly adminGroups?: readonly string[];
   /** Whether agents repair failed components. @default true */

@@ -4,8 +4,8 @@ import { type BackupPolicy, type CertificatePolicy, managedLabels } from "./part
 
 export const policyConfigMap = "honest-paas-policy";
 
-/** `selfHeal`: whether agents repair failed components, or only report them. */
-export const policyObject = (certificates: CertificatePolicy, selfHeal: boolean, backup?: BackupPolicy): KubeObject => ({
+/** `selfHeal`: whether agents repair failed components, or only report them. `tunnels`: from `tunnelsOf`. */
+export const policyObject = (certificates: CertificatePolicy, selfHeal: boolean, backup?: BackupPolicy, tunnels?: object): KubeObject => ({
   apiVersion: "v1",
   kind: "ConfigMap",
   metadata: { name: policyConfigMap, namespace: systemNamespace, labels: managedLabels },
@@ -15,6 +15,7 @@ export const policyObject = (certificates: CertificatePolicy, selfHeal: boolean,
       renew_before_seconds: certificates.renewBeforeSeconds,
     }),
     ...(backup ? { backup: JSON.stringify(backup) } : {}),
+    ...(tunnels ? { konnectivity: JSON.stringify(tunnels) } : {}),
     self_heal: JSON.stringify({ enabled: selfHeal }),
   },
 });

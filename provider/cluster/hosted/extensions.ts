@@ -1,5 +1,7 @@
 // How a feature adds to a member's pod. Whatever it returns is part of the members' revision.
+import { egressSelector, etcdProxyEnvironment, konnectivityServer } from "../konnectivity/server.js";
 import type { PodInput } from "./input.js";
+import { memberPaths } from "./layout.js";
 
 /** A certificate that the agent issues at pod start, as NAME.crt and NAME.key in `memberPaths.pki`. */
 export interface Leaf {
@@ -43,6 +45,21 @@ export interface PodExtension {
   readonly etcdEnvironment?: Readonly<Record<string, string>>;
 }
 
-const extensions: readonly ((input: PodInput) => PodExtension)[] = [];
+/** Neither konnectivity nor the API server's egress client ever reads a certificate again. */
+const konnectivity = ({ endpointName, namespace }: PodInput): PodExtension => ({
+  sidecar: konnectivityServer(memberPaths.pki),
+  leaves: [
+    { name: "konnectivity", ca: "ca", common_name: "konnectivity", usages: ["serverAuth"], names: [endpointName], reload: "restart" },
+    {
+      ...{ name: "konnectivity-proxy", ca: "etcd/ca", common_name: "konnectivity-proxy" },
+      ...{ usages: ["serverAuth", "clientAuth"], names: ["127.0.0.1"], reload: "restart" },
+    },
+  ],
+  files: { "egress-selector.json": JSON.stringify(egressSelector(memberPaths.pki)) },
+  apiServerFlags: { "egress-selector-config-file": `${memberPaths.config}/egress-selector.json` },
+  etcdEnvironment: etcdProxyEnvironment(namespace),
+});
+
+const extensions: readonly ((input: PodInput) => PodExtension)[] = [konnectivity];
 
 export const podExtensions = (input: PodInput): readonly PodExtension[] => extensions.map((extension) => extension(input));

@@ -6,14 +6,13 @@ import { podPorts } from "../../../constructs/spec/hosted-names.js";
 /** TCP, not a Unix socket, because etcd takes its proxy as a URL. It listens on loopback and requires a certificate of the etcd CA. */
 const proxyUrl = "https://127.0.0.1:8131";
 
-/** `pki`: the folder with the member's certificates. `serverId`: unique among the members. */
-export const konnectivityServer = ({ pki, serverId }: { readonly pki: string; readonly serverId: string }) => ({
+/** `pki`: the folder with the member's certificates. Each start gets a random server ID, so no agent takes it for its predecessor. */
+export const konnectivityServer = (pki: string) => ({
   name: "konnectivity-server",
   image: componentImages["konnectivity-server"],
   command: [
     "/proxy-server",
     "--mode=http-connect",
-    `--server-id=${serverId}`,
     `--server-bind-address=${new URL(proxyUrl).hostname}`,
     `--server-port=${new URL(proxyUrl).port}`,
     `--server-cert=${pki}/konnectivity-proxy.crt`,
@@ -60,8 +59,8 @@ export const egressSelector = (pki: string) => ({
 });
 
 /** etcd reaches peers outside its namespace, which exist only during a migration, through a node. */
-export const etcdProxyEnvironment = (namespace: string): readonly { readonly name: string; readonly value: string }[] => [
-  { name: "HTTPS_PROXY", value: proxyUrl },
+export const etcdProxyEnvironment = (namespace: string): Readonly<Record<string, string>> => ({
+  HTTPS_PROXY: proxyUrl,
   // etcd's JSON gateway dials its own listen address.
-  { name: "NO_PROXY", value: `.${namespace}.svc,0.0.0.0` },
-];
+  NO_PROXY: `.${namespace}.svc,0.0.0.0`,
+});

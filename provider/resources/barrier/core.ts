@@ -74,6 +74,7 @@ export async function coreOf(value: ObjectValue, kubernetes: string, context: Co
     backup: backupPolicy(value),
     backupKeys: backupKeys(value),
     ...(isHosted(value) ? { hosted: { hasControlPlaneNodes: hasControlPlaneNodes(value) } } : {}),
+    ...(typeof value.konnectivity_port === "number" ? { konnectivityPort: value.konnectivity_port } : {}),
     selfHeal: value.self_heal !== false,
     adminGroups: texts(value.admin_groups),
     agent,

@@ -6,6 +6,7 @@ import { autoscaler } from "./autoscaler.js";
 import { cloudControllers } from "./cloud-controllers.js";
 import { cloudIntegration } from "./cloud-integration.js";
 import { restoredSecrets } from "./encryption.js";
+import { konnectivity } from "./konnectivity.js";
 import { localDriver } from "./local-driver.js";
 import { manager } from "./manager.js";
 import type { SystemPart } from "./part.js";
@@ -19,6 +20,7 @@ export const systemParts: readonly SystemPart[] = [
   auditTarget,
   restoredSecrets,
   podNetwork,
+  konnectivity,
   cloudControllers,
   cloudIntegration,
   localDriver,
