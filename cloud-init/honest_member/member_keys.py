@@ -26,7 +26,6 @@ AGENT = PKI + "/agent.pem"
 SHORTEST = {"handshake": (0, 0), "periodic": (3600, 1200), "restart": (observe.YEAR, observe.YEAR // 3)}
 BACKDATE_SECONDS = 300
 LOOK_SECONDS = 30
-WITH_OWN_HOST = ("etcd/server", "etcd/peer")
 SIGNING = """[ca]
 default_ca = own
 [own]
@@ -65,9 +64,7 @@ def issue(doc: Document, leaf: Document, lifetime: int, now: float) -> None:
     """A renewal keeps the key, so that a reader never sees a certificate beside another's key."""
     path, ca = "%s/%s" % (PKI, leaf["name"]), "%s/%s" % (PKI, leaf["ca"])
     subject = "".join("/O=" + group for group in leaf.get("organizations", [])) + "/CN=" + leaf["common_name"]
-    names = [*leaf.get("names", []), *([doc["host"]] if leaf["name"] in WITH_OWN_HOST else [])]
-    # a migration tells by this name which member answers behind the load balancer
-    names += [doc["node"]["name"]] if leaf["name"] == "apiserver" else []
+    names = [{"{name}": doc["node"]["name"], "{host}": doc["host"]}.get(name, name) for name in leaf.get("names", [])]
     key = ["-key", path + ".key"]
     if not os.path.exists(path + ".crt"):
         key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-keyout", path + ".key"]

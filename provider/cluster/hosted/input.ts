@@ -32,20 +32,20 @@ export interface PodInput extends Placement {
   readonly keyring: string | null;
   readonly rotation: string | null;
   readonly restore: { readonly number: number; readonly sha256: string } | null;
-  /** The members. Only an extension that cannot do without may let a pod depend on them: a change of replicas then restarts all. */
-  readonly letters: readonly MemberLetter[];
 }
 
 export interface ControlPlaneInput extends PodInput {
+  readonly letters: readonly MemberLetter[];
   readonly zones: readonly string[];
   readonly storageClass: string | null;
   readonly volumeGib: number;
   readonly endpointPort: number;
   /** Whether a member with an empty volume may start a new cluster. */
   readonly mayBootstrap: boolean;
+  /** Set only while a snapshot is being restored. */
   readonly restoreSource: RestoreSource | null;
   /** The `data` of the ConfigMaps and Secrets that a machine's agent reads from kube-system, by name, not encoded. */
   readonly agentObjects: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** The parsed `move` attribute; null outside a migration. */
-  readonly move: unknown;
+  /** The part of this control plane in a migration; null outside one. */
+  readonly move: "joins" | "leaves" | null;
 }

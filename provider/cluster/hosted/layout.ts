@@ -1,6 +1,6 @@
 // What the provider and a member's pod agree on: object names, paths and ports. cloud-init/honest_member/member.py has the same values.
 // The paths are those of a control plane machine, so that the agent's duties run unchanged in both.
-import { podPorts } from "../../../constructs/spec/hosted-names.js";
+import { type MemberLetter, memberObject, podPorts } from "../../../constructs/spec/hosted-names.js";
 
 /** Objects in the cluster's namespace of the management cluster. */
 export const memberObjects = {
@@ -16,15 +16,16 @@ export const memberObjects = {
   bootstrap: "bootstrap",
 } as const;
 
+export const podName = (letter: MemberLetter): string => `${memberObject(letter)}-0`;
+
+/** On a pod: its revision. On the immutable objects that pods mount: "source". */
+export const revisionLabel = "honest-paas.dev/revision";
+
 export const memberPaths = {
   /** In memory, written by the agent, read-only for the other containers. */
   config: "/etc/kubernetes",
   pki: "/etc/kubernetes/pki",
-  /** The files of `ApiServerDocument`. */
-  apiServerFiles: "/etc/kubernetes/api-server",
   etcdConfig: "/etc/kubernetes/etcd.json",
-  /** Unix sockets, shared by the agent, the API server and sidecars. */
-  sockets: "/run/konnectivity",
   state: "/var/lib/honest-paas",
   volume: "/var/lib/honest-paas/etcd-disk",
   audit: "/var/log/kubernetes/audit",
@@ -53,5 +54,4 @@ export const agentPaths = {
   admitted: "/admitted",
   /** etcd's preStop hook. */
   stopping: "/stopping",
-  alive: "/livez",
 } as const;

@@ -54,7 +54,7 @@ export const controlPlaneSchema: Schema = {
     zones: {
       ...{ type: { list: "string" }, optional: true },
       description:
-        "Zones of the management cluster, assigned to the members in turn. A member stays in the zone of its volume. Default: spread over all zones.",
+        "Preferred zones of the management cluster, assigned to the members in turn. A member stays in the zone of its volume. Default: spread over all zones.",
     },
     size: rolling({
       type: "string",
@@ -118,7 +118,7 @@ export const controlPlaneSchema: Schema = {
     move: {
       ...{ type: "string", optional: true },
       description:
-        "Set during a migration, as JSON for the members' agents. The members then bootstrap no cluster, and an apply does not wait for them. Default: none. Updated in place.",
+        'During a migration, "joins" on its target and "leaves" on its source. The members then bootstrap no cluster and are not restarted, and an apply does not wait for them. Default: none. Updated in place.',
     },
     timeouts: timeoutsAttribute(controlPlaneTimeouts),
     id: { type: "string", computed: true, description: "The namespace." },

@@ -1,0 +1,107 @@
+// Create, update, read and delete of honest_hosted_control_plane.
+import { memberObjects } from "../../cluster/hosted/layout.js";
+import { describeUnready, type MemberState, readMembers } from "../../cluster/hosted/observe.js";
+import { type Operation, retrying } from "../../cluster/hosted/operation.js";
+import { applySettings, reconcile } from "../../cluster/hosted/reconcile.js";
+import { deleteControlPlane } from "../../cluster/hosted/remove.js";
+import { readClaims } from "../../cluster/hosted/volumes.js";
+import { oldestOf } from "../../cluster/rollout/versions.js";
+import { formatOpening, windowState } from "../../cluster/rollout/window.js";
+import { secret } from "../../kube/object.js";
+import { describeFailure, type Failure } from "../../kube/outcome.js";
+import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
+import type { ApplyRequest, Context, DeleteRequest, ReadRequest, StateResponse } from "../../terraform/framework/resource.js";
+import type { ObjectValue } from "../../terraform/framework/value.js";
+import { windowOf } from "../boot/facts.js";
+import { accessFrom } from "../shared/access.js";
+import { timeoutMs } from "../shared/decode.js";
+import { capital } from "../shared/messages.js";
+import { isLost, isSnapshotSkipped, lostVariable } from "../shared/overrides.js";
+import { clusterClient, operationOptions } from "../shared/session.js";
+import { controlPlaneInput, desiredRevision, lettersOf, placementOf } from "./input.js";
+import type { Observed } from "./plan.js";
+import { controlPlaneTimeouts } from "./schema.js";
+import { volumesLost } from "./validate.js";
+
+const managementClient = (value: ObjectValue, context: Context) => clusterClient(context, accessFrom({ access: value.management ?? null }));
+
+const operationOn = (value: ObjectValue, verb: keyof typeof controlPlaneTimeouts, context: Context): Operation => ({
+  ...operationOptions(context, timeoutMs(value, verb, controlPlaneTimeouts[verb]), { cluster: String(value.cluster) }),
+  ...{ client: managementClient(value, context), input: placementOf(value), everyMs: 500 },
+});
+
+const notApplied = (value: ObjectValue, failure: Failure): Diagnostic =>
+  error(
+    "hosted-control-plane-failed",
+    `Cannot apply the control plane of cluster ${value.cluster}`,
+    `${capital(describeFailure(failure))}. The next apply continues from here. Its pods are in namespace ${value.namespace} of the management cluster; the container "agent" logs what a member waits for.`,
+  );
+
+/** A failed create stores nothing: a tainted resource would be replaced, and its volumes deleted. */
+export async function applyControlPlane({ prior, planned, private: held }: ApplyRequest, context: Context): Promise<StateResponse> {
+  const refused = (diagnostic: Diagnostic): StateResponse => ({ state: prior, private: held, diagnostics: [diagnostic] });
+  const [input, revision] = [controlPlaneInput(planned, prior), await desiredRevision(planned)];
+  const base = operationOn(planned, prior === null ? "create" : "update", context);
+  const operation = { ...base, input, revision, skipSnapshot: isSnapshotSkipped(input.cluster) };
+  const members = await retrying(operation, "reading the members", () => readMembers(base.client, input, { signal: base.signal }));
+  if (!members.ok) return refused(notApplied(planned, members.failure));
+  if (prior !== null && (input.move === "leaves" || typeof planned.pending === "string")) {
+    const applied = await applySettings(operation, members.value);
+    return applied.ok ? { state: planned, private: held } : refused(notApplied(planned, applied.failure));
+  }
+  if (!input.mayBootstrap && input.restoreSource === null && input.move === null) {
+    const claims = await readClaims(operation);
+    if (!claims.ok) return refused(notApplied(planned, claims.failure));
+    if (claims.value.length === 0) return refused(volumesLost(input.cluster, input.namespace));
+  }
+  const reconciled = await reconcile(operation, members.value);
+  if (!reconciled.ok) return refused(notApplied(planned, reconciled.failure));
+  const outputs = { id: input.namespace, revision: revision.revision, running_version: input.version, pending: null, pending_count: 0 };
+  const running = Object.fromEntries(input.letters.map((letter) => [letter, input.version]));
+  return { state: { ...planned, ...outputs }, private: { ...held, running, allReady: true } satisfies Observed };
+}
+
+/** Empty unless the wanted members, and no others, run one revision. While a restart waits, so does a change of their number. */
+function commonRevision(state: ObjectValue, members: readonly MemberState[]): string {
+  const revisions = new Set(members.flatMap(({ revision, templateRevision }) => [revision, templateRevision]));
+  const isComplete = state.pending !== null || members.map(({ letter }) => letter).join() === lettersOf(state).join();
+  return isComplete && revisions.size === 1 ? ([...revisions][0] ?? "") : "";
+}
+
+export async function readControlPlane({ state, private: held }: ReadRequest, context: Context): Promise<StateResponse> {
+  const [client, place, call] = [managementClient(state, context), placementOf(state), { signal: context.signal }];
+  const unread = (failure: Failure): StateResponse => {
+    const detail = `${capital(describeFailure(failure))}. The members keep serving without it. The state is unchanged, and changes to the control plane fail until the host that runs Terraform can reach ${client.endpoint}.`;
+    const summary = `The management cluster of ${place.cluster} could not be read`;
+    return { state, private: held, diagnostics: [warning("cluster-unreadable", summary, detail)] };
+  };
+  const [members, settings] = await Promise.all([
+    readMembers(client, place, call),
+    client.get(secret(memberObjects.settings, place.namespace), call),
+  ]);
+  if (!members.ok) return unread(members.failure);
+  if (!settings.ok) return unread(settings.failure);
+  const window = windowOf(state);
+  const { open, opens } = windowState(window, client.now());
+  const unready = describeUnready(members.value);
+  const observed: Observed = {
+    ...{ running: Object.fromEntries(members.value.map(({ name, version }) => [name, version])), allReady: unready === "" },
+    ...(open || window === null ? {} : { opens: opens ? formatOpening(window, opens) : "an unknown time" }),
+  };
+  if (state.move === "leaves") return { state, private: { ...observed } };
+  const found = {
+    revision: settings.value ? commonRevision(state, members.value) : "",
+    running_version: oldestOf(members.value.flatMap(({ version }) => version ?? [])) ?? state.running_version ?? null,
+  };
+  const unwell = warning("hosted-members-unready", `Cluster ${place.cluster} has members that do not serve`, `${unready}.`);
+  return { state: { ...state, ...found }, private: { ...observed }, diagnostics: unready && state.move === null ? [unwell] : [] };
+}
+
+export async function removeControlPlane({ prior }: DeleteRequest, context: Context): Promise<StateResponse> {
+  const { shard, cluster } = placementOf(prior);
+  if (isLost(shard)) return { state: null };
+  const deleted = await deleteControlPlane(operationOn(prior, "delete", context));
+  if (deleted.ok) return { state: null };
+  const detail = `${capital(describeFailure(deleted.failure))}. Run it again to continue. If the management cluster is lost for good, set ${lostVariable}=${shard}.`;
+  return { state: prior, diagnostics: [error("hosted-control-plane-failed", `Cannot delete the control plane of cluster ${cluster}`, detail)] };
+}
