@@ -6,6 +6,7 @@ import { honestBarrier } from "./resources/barrier/resource.js";
 import { honestBoot } from "./resources/boot/resource.js";
 import { honestCluster } from "./resources/cluster/resource.js";
 import { createVendorFactory } from "./resources/composite/session.js";
+import { honestHostedControlPlane } from "./resources/hosted-control-plane/resource.js";
 import { honestKubeconfig } from "./resources/kubeconfig/resource.js";
 import { honestLocalApi } from "./resources/local/api.js";
 import { honestLocalBalancer } from "./resources/local/balancer.js";
@@ -31,7 +32,7 @@ import { version } from "./version.js";
 /** The constructs declare these as Terraform resources; the managed resources run them in process. */
 const own: readonly Resource[] = [
   ...[honestPki, honestBoot, honestNode, machinePool(poolCloud), honestBarrier],
-  ...[honestShard, honestHostedSlot],
+  ...[honestShard, honestHostedSlot, honestHostedControlPlane],
   ...[honestLocalNetwork, honestLocalDisk, honestLocalMachine, honestLocalBalancer, honestLocalApi, honestLocalImages],
 ].map((resource) => guardedLowLevel(withSpellings(resource)));
 const inProcess: readonly Resource[] = [...own, guardedManaged(honestAddon)];

@@ -116,7 +116,7 @@ export function verbatimRevisionOf({
 }
 
 /** The etcd generation that the machine belongs to: 0 after bootstrap, then the number of each restore. */
-export const etcdNumber = (spec: MachineSpec): number => spec.restore?.number ?? 0;
+export const etcdNumber = (spec: Pick<MachineSpec, "restore">): number => spec.restore?.number ?? 0;
 
 /** A worker's node name: its prefix and a hash of the cloud's machine ID (cloud-init's instance-id). */
 export function workerNodeName(name: string, machineId: string): string {

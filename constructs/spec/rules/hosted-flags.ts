@@ -8,7 +8,9 @@ const common = words("v vmodule logging-format feature-gates tls-min-version tls
 const elected = words("kube-api-qps kube-api-burst leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period");
 
 /** They are numbers in etcd's configuration file. */
-export const numericEtcdFlags = words("quota-backend-bytes heartbeat-interval election-timeout snapshot-count max-request-bytes max-txn-ops");
+export const numericEtcdFlags = words(
+  "quota-backend-bytes heartbeat-interval election-timeout snapshot-count max-request-bytes max-txn-ops",
+);
 
 const allowed: Readonly<Record<string, readonly string[]>> = {
   etcd: [...numericEtcdFlags, ...words("auto-compaction-mode auto-compaction-retention log-level")],

@@ -1,10 +1,12 @@
 // Validates a hosted control plane and the ends of a migration.
+
 import { overlap, parseCidr } from "../cidr.js";
 import type { ClusterInput, ClusterSpec, ShardHandleSpec } from "../gen/spec.js";
 import { hasMachines } from "../hosted.js";
 import type { Problem } from "../problem.js";
 import { hasReference } from "../reference.js";
 import { follow } from "../schema.js";
+import { hostedFlagProblems } from "./hosted-flags.js";
 import { gatewayProblems } from "./shard.js";
 
 const at = (...path: Problem["path"]): Problem["path"] => ["control_plane", ...path];
@@ -108,6 +110,7 @@ export const shardsIn = ({ control_plane }: ClusterSpec): readonly (readonly [Sh
 export const hostedRules = (spec: ClusterSpec): readonly Problem[] => [
   ...ends(spec.control_plane),
   ...roles(spec),
+  ...(spec.control_plane.hosted ? hostedFlagProblems(spec.control_plane.component_flags, at("component_flags")) : []),
   ...shardsIn(spec).flatMap(([shard, path]) => [
     ...gatewayProblems(shard.gateway, [...path, "gateway"]),
     ...networks(spec, shard),

@@ -64,7 +64,9 @@ const kubeconfig = (leaf: string): string =>
     clusters: [
       { name: "member", cluster: { server: `https://127.0.0.1:${memberPorts.api}`, "certificate-authority": `${memberPaths.pki}/ca.crt` } },
     ],
-    users: [{ name: leaf, user: { "client-certificate": `${memberPaths.pki}/${leaf}.crt`, "client-key": `${memberPaths.pki}/${leaf}.key` } }],
+    users: [
+      { name: leaf, user: { "client-certificate": `${memberPaths.pki}/${leaf}.crt`, "client-key": `${memberPaths.pki}/${leaf}.key` } },
+    ],
     contexts: [{ name: "member", context: { cluster: "member", user: leaf } }],
   });
 

@@ -14,7 +14,9 @@ const { pki, config } = memberPaths;
 export const kubeconfigName = (component: Exclude<Component, "kube-apiserver">): string => `${component.replace("kube-", "")}.conf`;
 
 const elected = (component: Exclude<Component, "kube-apiserver">): Flags => ({
-  ...Object.fromEntries(["", "authentication-", "authorization-"].map((use) => [`${use}kubeconfig`, `${config}/${kubeconfigName(component)}`])),
+  ...Object.fromEntries(
+    ["", "authentication-", "authorization-"].map((use) => [`${use}kubeconfig`, `${config}/${kubeconfigName(component)}`]),
+  ),
   ...{ "leader-elect": "true", profiling: "false" },
 });
 

@@ -54,7 +54,9 @@ export function revisionOf(input: PodInput, code: Code): Revision {
 /** `letters`: the members that are wanted in etcd at this step. */
 export const settingsObject = (input: ControlPlaneInput, letters: readonly MemberLetter[]): KubeObject =>
   secretOf(meta(input, memberObjects.settings), "settings.json", {
-    members: Object.fromEntries(letters.map((letter) => [memberName(input.cluster, input.shard, letter), memberHost(input.namespace, letter)])),
+    members: Object.fromEntries(
+      letters.map((letter) => [memberName(input.cluster, input.shard, letter), memberHost(input.namespace, letter)]),
+    ),
     endpoint: { addresses: input.endpointAddresses, port: input.endpointPort },
     ...{ may_bootstrap: input.mayBootstrap, restore: input.restoreSource, move: input.move, objects: input.agentObjects },
   });

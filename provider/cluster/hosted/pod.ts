@@ -42,6 +42,7 @@ const liveness = (probe: object, initialDelaySeconds = 0) => ({
   ...{ initialDelaySeconds, periodSeconds: 10, timeoutSeconds: 15, failureThreshold: 8 },
 });
 const mount = (name: string, mountPath: string, readOnly = false) => ({ name, mountPath, ...(readOnly ? { readOnly } : {}) });
+const variables = (values: Readonly<Record<string, string>>) => Object.entries(values).map(([name, value]) => ({ name, value }));
 const field = (name: string, fieldPath: string) => ({ name, valueFrom: { fieldRef: { fieldPath } } });
 
 interface Container {
@@ -87,26 +88,28 @@ function sidecars(input: PodInput, letter: MemberLetter, revision: string): read
     container("agent", input, {
       image: componentImages.python,
       command: ["python3", `${memberPaths.code}/member_main.py`],
-      env: [
-        ...Object.entries(environment).map(([key, value]) => ({ name: key, value })),
-        ...[field("HONEST_POD", "metadata.name"), field("HONEST_POD_UID", "metadata.uid")],
-      ],
+      env: [...variables(environment), ...[field("HONEST_POD", "metadata.name"), field("HONEST_POD_UID", "metadata.uid")]],
       volumeMounts: [
-        ...[mount("state", memberPaths.state), volume, mount("audit", memberPaths.audit, true), mount("tools", memberPaths.etcdImage, true)],
+        ...[
+          mount("state", memberPaths.state),
+          volume,
+          mount("audit", memberPaths.audit, true),
+          mount("tools", memberPaths.etcdImage, true),
+        ],
         ...(["code", "document", "settings", "management"] as const).map((one) => mount(one, memberPaths[one], true)),
       ],
       startupProbe: startup(memberPorts.agent, agentPaths.keys),
       livenessProbe: liveness(get(memberPorts.agent, agentPaths.keys)),
     }),
     container("konnectivity-server", input, {
-      ...konnectivityServer({ pki: memberPaths.pki, serverId: name }),
+      ...konnectivityServer(memberPaths.pki),
       // It holds etcd back, and is running meanwhile: a member that joins from another place needs it to ask.
       startupProbe: startup(memberPorts.agent, agentPaths.admitted),
     }),
     container("etcd", input, {
       image: componentImages.etcd,
       command: ["/usr/local/bin/etcd", `--config-file=${memberPaths.etcdConfig}`],
-      env: etcdProxyEnvironment(input.namespace),
+      env: variables(etcdProxyEnvironment(input.namespace)),
       volumeMounts: [volume],
       // Ready once it is a voter with a quorum.
       startupProbe: startup(memberPorts.etcdMetrics, "/readyz"),
@@ -164,7 +167,11 @@ export function podTemplate(input: PodInput, letter: MemberLetter, sources: Sour
     metadata: { labels: { ...memberSelector, [hostedLabels.member]: letter, [revisionLabel]: sources.revision } },
     spec: {
       ...{ serviceAccountName: memberObjects.common, automountServiceAccountToken: false, enableServiceLinks: false },
-      ...{ nodeSelector: input.nodeSelector, ...(input.priorityClass ? { priorityClassName: input.priorityClass } : {}), ...placement(zone) },
+      ...{
+        nodeSelector: input.nodeSelector,
+        ...(input.priorityClass ? { priorityClassName: input.priorityClass } : {}),
+        ...placement(zone),
+      },
       // the delay, a minute for requests in flight, and time to leave etcd and upload the audit log
       terminationGracePeriodSeconds: input.shutdownDelaySeconds + 110,
       securityContext: {

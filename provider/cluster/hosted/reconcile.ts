@@ -22,7 +22,11 @@ export interface Reconciling extends Operation<ControlPlaneInput> {
   readonly skipSnapshot: boolean;
 }
 
-const applyMembers = (operation: Reconciling, letters: readonly MemberLetter[], existing: readonly MemberState[]): Promise<Outcome<unknown>> =>
+const applyMembers = (
+  operation: Reconciling,
+  letters: readonly MemberLetter[],
+  existing: readonly MemberState[],
+): Promise<Outcome<unknown>> =>
   applyAll(
     operation,
     letters.map((letter) => {
@@ -31,7 +35,8 @@ const applyMembers = (operation: Reconciling, letters: readonly MemberLetter[], 
     }),
   );
 
-const wantedOf = ({ input }: Reconciling, members: readonly MemberState[]) => members.filter(({ letter }) => input.letters.includes(letter));
+const wantedOf = ({ input }: Reconciling, members: readonly MemberState[]) =>
+  members.filter(({ letter }) => input.letters.includes(letter));
 
 /** `updated`: those that must run the new revision by then. */
 const awaitReady = (operation: Reconciling, updated: readonly MemberLetter[] = []): Promise<Outcome<unknown>> =>
@@ -55,7 +60,12 @@ function restart(operation: Reconciling, letter: MemberLetter, force: boolean): 
       const others = force ? "" : describeUnready(members.value.filter((member) => member.letter !== letter));
       if (others) return ok(notYet(others));
       const { name, namespace, uid } = pod.metadata;
-      const eviction = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace }, deleteOptions: { preconditions: { uid } } };
+      const eviction = {
+        apiVersion: "policy/v1",
+        kind: "Eviction",
+        metadata: { name, namespace },
+        deleteOptions: { preconditions: { uid } },
+      };
       const ended = await (force ? client.delete(keyOf(pod), { signal }) : client.post(keyOf(pod), "eviction", eviction, { signal }));
       return ended.ok || isNotFound(ended.failure) ? ok(done(undefined)) : ended;
     },
@@ -112,7 +122,9 @@ function shrinkSteps(operation: Reconciling, surplus: readonly MemberState[], li
 /** Of the members with a StatefulSet, those that the settings list. One that an interrupted apply has taken out must not join again. */
 async function listedLetters(operation: Reconciling, members: readonly MemberState[]): Promise<Outcome<readonly MemberLetter[]>> {
   const { client, signal, input } = operation;
-  const found = await retrying(operation, "reading the settings", () => client.get(secret(memberObjects.settings, input.namespace), { signal }));
+  const found = await retrying(operation, "reading the settings", () =>
+    client.get(secret(memberObjects.settings, input.namespace), { signal }),
+  );
   if (!found.ok) return found;
   const text = string(record(found.value?.data)["settings.json"]);
   const names = text === null ? null : record(record(JSON.parse(Buffer.from(text, "base64").toString())).members);
@@ -130,7 +142,9 @@ async function snapshotBeforeUpgrade(operation: Reconciling, members: readonly M
   const isFirstStep = members.length > 0 && members.every(({ version }) => version !== input.version);
   if (!isFirstStep || skipSnapshot || input.restoreSource !== null) return ok(undefined);
   const taken = await takeSnapshot(operation, members);
-  return taken.ok ? taken : withContext(taken.failure, `the upgrade has not begun (HONEST_PAAS_NO_SNAPSHOT=${input.cluster} skips the snapshot)`);
+  return taken.ok
+    ? taken
+    : withContext(taken.failure, `the upgrade has not begun (HONEST_PAAS_NO_SNAPSHOT=${input.cluster} skips the snapshot)`);
 }
 
 /** `members`: as read before. */
@@ -150,7 +164,13 @@ export async function reconcile(operation: Reconciling, members: readonly Member
     prepare,
     () => snapshotBeforeUpgrade(operation, members),
     // They hold data from before the restore, and would go on serving it.
-    ...(input.restoreSource === null ? [] : surplus.map(({ letter }) => () => deleteMember(operation, letter))),
+    ...(input.restoreSource === null
+      ? []
+      : surplus.map(
+          ({ letter }) =>
+            () =>
+              deleteMember(operation, letter),
+        )),
     ...first,
     ...(input.restoreSource === null ? shrinkSteps(operation, surplus, listed.value) : []),
     ...rest,

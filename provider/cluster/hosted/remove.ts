@@ -9,7 +9,9 @@ import { deleteVolumes } from "./volumes.js";
 
 const deleteAll = (operation: Operation, keys: readonly ObjectKey[]): Promise<Outcome<unknown>> =>
   inOrder(
-    keys.map((key) => () => retrying(operation, `deleting ${describeKey(key)}`, () => operation.client.delete(key, { signal: operation.signal }))),
+    keys.map(
+      (key) => () => retrying(operation, `deleting ${describeKey(key)}`, () => operation.client.delete(key, { signal: operation.signal })),
+    ),
   );
 
 function deleteMembers(operation: Operation, letters: readonly MemberLetter[]): Promise<Outcome<unknown>> {
@@ -28,7 +30,10 @@ export function deleteMember(operation: Operation, letter: MemberLetter): Promis
   const data = { [memberName(input.cluster, input.shard, letter)]: null };
   return inOrder([
     () => deleteMembers(operation, [letter]),
-    () => retrying(operation, "deleting its report", () => client.patch(configMap(memberObjects.reports, input.namespace), { data }, { signal })),
+    () =>
+      retrying(operation, "deleting its report", () =>
+        client.patch(configMap(memberObjects.reports, input.namespace), { data }, { signal }),
+      ),
   ]);
 }
 

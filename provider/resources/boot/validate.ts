@@ -12,16 +12,16 @@ import type { ObjectValue, Value } from "../../terraform/framework/value.js";
 import { isObject, texts } from "../shared/decode.js";
 import { textProblems } from "./validate-text.js";
 
-type Check = readonly [path: readonly string[], value: Value | undefined, problem: (value: Value) => string | undefined];
+export type Check = readonly [path: readonly string[], value: Value | undefined, problem: (value: Value) => string | undefined];
 
-const oneOf =
+export const oneOf =
   (...allowed: readonly string[]) =>
   (value: Value): string | undefined =>
     typeof value === "string" && !allowed.includes(value)
       ? `is ${JSON.stringify(value)}; it must be one of ${allowed.join(", ")}`
       : undefined;
 
-const whole =
+export const whole =
   (least: number, most: number) =>
   (value: Value): string | undefined =>
     typeof value === "number" && !(Number.isInteger(value) && value >= least && value <= most)
@@ -29,7 +29,7 @@ const whole =
       : undefined;
 
 const isRange = (cidr: Cidr | null): boolean => cidr !== null && cidr.base % cidr.size === 0;
-const network = (value: Value): string | undefined =>
+export const network = (value: Value): string | undefined =>
   typeof value === "string" && !isRange(parseCidr(value))
     ? `is ${JSON.stringify(value)}; it must be an IPv4 CIDR block, such as "10.98.0.0/16"`
     : undefined;
@@ -61,9 +61,24 @@ function rosterProblem(roster: Value): string | undefined {
   return machines > mostMachines ? `names ${machines} machines; at most ${mostMachines} are allowed` : undefined;
 }
 
+export const checked = (checks: readonly Check[]): readonly Diagnostic[] =>
+  checks.flatMap(([path, value, problem]) => {
+    const got = value === undefined ? undefined : problem(value);
+    return got === undefined ? [] : [error("invalid-value", `Invalid value for ${path.at(-1)}`, `${path.join(".")} ${got}.`, path)];
+  });
+
+export function windowChecks(config: ObjectValue): readonly Check[] {
+  const window = isObject(config.window) ? config.window : {};
+  return [
+    [["window", "hour"], window.hour, whole(0, 23)],
+    [["window", "duration_hours"], window.duration_hours, whole(1, 24)],
+    [["window", "days"], window.days, someDay],
+    ...texts(window.days).map((day): Check => [["window", "days"], day, oneOf(...days)]),
+  ];
+}
+
 export function validateBoot(config: ObjectValue): readonly Diagnostic[] {
   const spec = isObject(config.spec) ? config.spec : {};
-  const window = isObject(config.window) ? config.window : {};
   const checks: readonly Check[] = [
     [["roll"], config.roll, oneOf("one_per_apply", "in_one_apply")],
     [["roster"], config.roster, rosterProblem],
@@ -83,23 +98,12 @@ export function validateBoot(config: ObjectValue): readonly Diagnostic[] {
     [["spec", "endpoint_port"], spec.endpoint_port, whole(1, 65_535)],
     ...restoreChecks(config),
     ...apiServerChecks(isObject(spec.api_server) ? spec.api_server : {}),
-    [["window", "hour"], window.hour, whole(0, 23)],
-    [["window", "duration_hours"], window.duration_hours, whole(1, 24)],
-    [["window", "days"], window.days, someDay],
-    ...texts(window.days).map((day): Check => [["window", "days"], day, oneOf(...days)]),
+    ...windowChecks(config),
   ];
-  return [
-    ...checks.flatMap(([path, value, problem]) => {
-      const got = value === undefined ? undefined : problem(value);
-      return got === undefined ? [] : [error("invalid-value", `Invalid value for ${path.at(-1)}`, `${path.join(".")} ${got}.`, path)];
-    }),
-    ...textProblems(config),
-    ...needsDisk(config),
-    ...bundleProblem(config),
-  ];
+  return [...checked(checks), ...textProblems(config), ...needsDisk(config), ...bundleProblem(config)];
 }
 
-function apiServerChecks(given: ObjectValue): readonly Check[] {
+export function apiServerChecks(given: ObjectValue): readonly Check[] {
   const check = (feature: string, field: string, problem: Check[2]): Check => {
     const settings = given[feature];
     return [["spec", "api_server", feature, field], isObject(settings) ? settings[field] : undefined, problem];
@@ -116,7 +120,7 @@ function apiServerChecks(given: ObjectValue): readonly Check[] {
   ];
 }
 
-function restoreChecks(config: ObjectValue): readonly Check[] {
+export function restoreChecks(config: ObjectValue): readonly Check[] {
   const spec = isObject(config.spec) ? config.spec : {};
   const restore = isObject(spec.restore) ? spec.restore : {};
   const source = isObject(config.restore_source) ? config.restore_source : {};

@@ -103,5 +103,8 @@ export async function removeControlPlane({ prior }: DeleteRequest, context: Cont
   const deleted = await deleteControlPlane(operationOn(prior, "delete", context));
   if (deleted.ok) return { state: null };
   const detail = `${capital(describeFailure(deleted.failure))}. Run it again to continue. If the management cluster is lost for good, set ${lostVariable}=${shard}.`;
-  return { state: prior, diagnostics: [error("hosted-control-plane-failed", `Cannot delete the control plane of cluster ${cluster}`, detail)] };
+  return {
+    state: prior,
+    diagnostics: [error("hosted-control-plane-failed", `Cannot delete the control plane of cluster ${cluster}`, detail)],
+  };
 }

@@ -1,8 +1,10 @@
 // Decodes honest_hosted_control_plane. Only `placementOf` accepts unknown values.
 import type { ApiServerSpec } from "../../../constructs/blueprint/api-server.js";
 import { type HostedSize, type MemberLetter, memberLetters } from "../../../constructs/spec/hosted-names.js";
+import type { Issuer } from "../../../constructs/spec/rules/oidc.js";
 import { parsePki, type RestoreSource, shutdownDelaySeconds } from "../../cluster/boot/document.js";
 import { backupSecret } from "../../cluster/core/backup.js";
+import { oidcObjects } from "../../cluster/core/oidc.js";
 import { policyObject } from "../../cluster/core/policy.js";
 import { record } from "../../cluster/facts/node-status.js";
 import type { ControlPlaneInput, Placement, PodInput } from "../../cluster/hosted/input.js";
@@ -11,7 +13,6 @@ import type { KubeObject } from "../../kube/object.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { backupKeys, backupPolicy } from "../barrier/backup.js";
 import { certificatePolicy } from "../barrier/certificates.js";
-import { issuerObjects } from "../barrier/parts/access.js";
 import { bucketOf } from "../barrier/parts/audit.js";
 import { isObject, text, textMap, texts } from "../shared/decode.js";
 
@@ -31,7 +32,11 @@ function podInput(value: ObjectValue): PodInput {
     ...{ version: String(value.version), size: value.size as HostedSize },
     ...{ nodeSelector: textMap(value.node_selector), priorityClass: text(value.priority_class) },
     ...{ endpointName: String(value.endpoint_name), endpointAddresses: [...new Set(texts(value.endpoint_addresses))] },
-    ...{ certNames: [...texts(value.cert_names)].sort(), podCidr: String(value.pod_ipv4_cidr), serviceCidr: String(value.service_ipv4_cidr) },
+    ...{
+      certNames: [...texts(value.cert_names)].sort(),
+      podCidr: String(value.pod_ipv4_cidr),
+      serviceCidr: String(value.service_ipv4_cidr),
+    },
     ...{ componentFlags: textMap(value.component_flags), apiServer: (value.api_server ?? null) as ApiServerSpec | null },
     shutdownDelaySeconds: shutdownDelaySeconds(Number(value.balancer_detection_seconds ?? 0)),
     lifetimeSeconds: certificatePolicy(value).lifetimeSeconds,
@@ -51,7 +56,7 @@ function throughKonnectivity({ data }: KubeObject): Readonly<Record<string, stri
 
 function agentObjects(value: ObjectValue): ControlPlaneInput["agentObjects"] {
   const policy = policyObject(certificatePolicy(value), value.self_heal !== false, backupPolicy(value));
-  const issuers = issuerObjects(value).filter(({ kind }) => kind === "ConfigMap");
+  const issuers = oidcObjects((value.oidc ?? []) as unknown as readonly Issuer[]).filter(({ kind }) => kind === "ConfigMap");
   const keys = backupKeys(value);
   return {
     [policy.metadata.name]: policy.data as Readonly<Record<string, string>>,

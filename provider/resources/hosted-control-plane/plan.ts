@@ -30,13 +30,16 @@ const differs = (prior: ObjectValue, proposed: ObjectValue, name: string): boole
 function fixedProblems(prior: ObjectValue, proposed: ObjectValue): readonly Diagnostic[] {
   const refuse = (name: string, why: string): Diagnostic =>
     error("hosted-change-refused", `Cannot change ${name}`, `Cluster ${prior.cluster}: ${why}. Nothing was changed.`, [name]);
-  const from = (name: string): string => `${name} is ${JSON.stringify(proposed[name])}, but the members have ${JSON.stringify(prior[name])}`;
+  const from = (name: string): string =>
+    `${name} is ${JSON.stringify(proposed[name])}, but the members have ${JSON.stringify(prior[name])}`;
   const uid = parsePki(text(proposed.pki) ?? "")?.uid;
   return [
     ...["cluster", "shard", "namespace", "port_set", "pod_ipv4_cidr", "service_ipv4_cidr"]
       .filter((name) => differs(prior, proposed, name))
       .map((name) => refuse(name, `${from(name)}. Set it back; to change the shard, use control_plane.move`)),
-    ...(Number(proposed.volume_gib) < Number(prior.volume_gib) ? [refuse("volume_gib", `${from("volume_gib")}, and a volume cannot shrink`)] : []),
+    ...(Number(proposed.volume_gib) < Number(prior.volume_gib)
+      ? [refuse("volume_gib", `${from("volume_gib")}, and a volume cannot shrink`)]
+      : []),
     ...(uid !== undefined && uid !== parsePki(String(prior.pki))?.uid
       ? [refuse("pki", "pki belongs to another cluster than the members' volumes. Destroy the cluster before you create its CAs again")]
       : []),
@@ -53,10 +56,14 @@ function restoreDiagnostics(prior: ObjectValue | null, proposed: ObjectValue, no
     return refuse(`restore.number is ${wanted || "not set"}, but the members have ${held}. The number must never decrease`, "restore");
   if (proposed.move !== null) return prior === null ? [] : refuse("a migration is under way. Finish or reverse it first", "restore");
   if (!isObject(proposed.restore_source))
-    return refuse("restore.number was increased, but restore.url and restore.not_after are missing. Run honest-paas snapshot restore to get them", "restore");
+    return refuse(
+      "restore.number was increased, but restore.url and restore.not_after are missing. Run honest-paas snapshot restore to get them",
+      "restore",
+    );
   const deadline = String(proposed.restore_source.not_after);
   const left = Date.parse(deadline) - now;
-  if (!(left > 0 && left <= longestRestoreMs)) return refuse(`restore.not_after is ${deadline}. Set a time within the next 7 days`, "restore_source");
+  if (!(left > 0 && left <= longestRestoreMs))
+    return refuse(`restore.not_after is ${deadline}. Set a time within the next 7 days`, "restore_source");
   const detail = `All members restart at once, from the snapshot of restore number ${wanted}. All writes made after the snapshot are lost, and the API is unavailable until the first member is up. The current data on their volumes is moved aside, not deleted.`;
   return [warning("restore-planned", `Cluster ${proposed.cluster} will be restored from a snapshot`, detail)];
 }
@@ -66,7 +73,9 @@ function skippedStepProblems(prior: ObjectValue, proposed: ObjectValue): readonl
   if (!prior.pending_count) return [];
   const why = "the members have not all restarted with the previous state. Set it back and apply until no update is pending";
   return keyKinds.flatMap((kind) => {
-    const [before, wanted] = [prior, proposed].map(({ api_server: all }) => (isObject(all) && isObject(all[kind]) ? all[kind].state : null));
+    const [before, wanted] = [prior, proposed].map(({ api_server: all }) =>
+      isObject(all) && isObject(all[kind]) ? all[kind].state : null,
+    );
     const isStep = before && wanted && wanted !== before && wanted !== "create";
     return isStep ? [keyRotationRefused(String(prior.cluster), kind, why, ["api_server", kind])] : [];
   });
@@ -74,7 +83,8 @@ function skippedStepProblems(prior: ObjectValue, proposed: ObjectValue): readonl
 
 /** Why the members stay as they are in this apply; null if they may be restarted. A repair, a restore and a CA rotation never wait. */
 function waitReason(prior: ObjectValue, planned: ObjectValue, observed: Observed): Diagnostic | null {
-  const waits = (code: string, why: string) => warning(code, "Rolling update is pending", `Cluster ${prior.cluster}, control plane: ${why}.`);
+  const waits = (code: string, why: string) =>
+    warning(code, "Rolling update is pending", `Cluster ${prior.cluster}, control plane: ${why}.`);
   if (planned.move !== null) return waits("rollout-waiting", "the members restart after the migration");
   const isUrgent = prior.revision === "" || !observed.allReady || ["restore", "rotation"].some((name) => differs(prior, planned, name));
   if (isUrgent || observed.opens === undefined || planned.window === null) return null;
@@ -100,7 +110,9 @@ export async function planControlPlane({ prior, config, proposed: given, private
     ...(skew ? [versionRefused(cluster, skew, ["version"])] : []),
     ...restoreDiagnostics(prior, proposed, now),
     ...(prior === null ? [] : [...fixedProblems(prior, proposed), ...skippedStepProblems(prior, proposed)]),
-    ...(prior === null && observed.running && proposed.born === true && !isReplacementAllowed(cluster) ? [replacementRefused(cluster)] : []),
+    ...(prior === null && observed.running && proposed.born === true && !isReplacementAllowed(cluster)
+      ? [replacementRefused(cluster)]
+      : []),
   ];
   const isKnown = Object.entries(proposed).every(([name, value]) => outputs.includes(name) || !hasUnknown(value));
   if (prior === null || !isKnown || diagnostics.some(({ severity }) => severity === "error"))

@@ -20,8 +20,10 @@ const matching = (isValid: (text: string) => boolean, what: string) => (value: V
 const label = matching((text) => /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(text), "a DNS label");
 const hostOrAddress = matching((text) => /^(\*\.)?[\w.:-]{1,253}$/.test(text), "a host name or an IP address");
 
-const among = (...allowed: readonly number[]) => (value: Value) =>
-  typeof value === "number" && !allowed.includes(value) ? `is ${value}; it must be one of ${allowed.join(", ")}` : undefined;
+const among =
+  (...allowed: readonly number[]) =>
+  (value: Value) =>
+    typeof value === "number" && !allowed.includes(value) ? `is ${value}; it must be one of ${allowed.join(", ")}` : undefined;
 
 /** Those of workload identity. Any other would get past the allow-list of component_flags. */
 function featureFlags(value: Value): string | undefined {

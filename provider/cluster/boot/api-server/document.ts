@@ -64,7 +64,11 @@ export const apiServerBytes = ({ api_server: wanted }: MachineSpec): number =>
   hasAny(withoutNulls(wanted)) ? 1200 + 60 * Math.min(mostCarriedKeys, wanted?.encryption?.number ?? 0) : 0;
 
 /** undefined if the spec turns nothing on. `originalKey`: the service account key of the PKI bundle. */
-export function apiServerDocument(spec: MachineSpec, keyring: Keyring, originalKey: string): ApiServerDocument | undefined {
+export function apiServerDocument(
+  spec: Pick<MachineSpec, "api_server" | "restore">,
+  keyring: Keyring,
+  originalKey: string,
+): ApiServerDocument | undefined {
   const wanted = withoutNulls(spec.api_server);
   if (!hasAny(wanted)) return undefined;
   const { flags, token_webhook, ...settings } = wanted;

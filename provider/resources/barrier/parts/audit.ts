@@ -10,7 +10,7 @@ import { asDiagnostic } from "./access.js";
 import type { SystemPart } from "./part.js";
 
 /** The bucket has the shape and the defaults of a backup's. */
-function bucketOf({ audit_target: target = null }: ObjectValue): object {
+export function bucketOf({ audit_target: target = null }: ObjectValue): object {
   const { keep: _, ...place } = backupPolicy({ backup: { target } }).target ?? {};
   const { passphrase: __, ...keys } = backupKeys({ backup: { target } }) ?? {};
   return { ...place, ...keys };
