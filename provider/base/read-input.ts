@@ -3,7 +3,7 @@ import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { UserError } from "./user-error.js";
 
 /** In MiB. A state or bundle is parsed from one string, and Node's strings end just below 512 MiB. */
-export const fileLimits = { certificates: 1, passphrase: 1, version: 1, kubeconfig: 16, state: 500 } as const;
+export const fileLimits = { certificates: 1, passphrase: 1, version: 1, fleet: 4, kubeconfig: 16, state: 500 } as const;
 
 const chunkBytes = 1 << 16;
 

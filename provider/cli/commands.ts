@@ -4,6 +4,9 @@ import type { Command } from "./command.js";
 import { converge } from "./converge/command.js";
 import { demo, demoDestroy } from "./demo/command.js";
 import { doctor } from "./doctor.js";
+import { fleetPlace } from "./fleet/place.js";
+import { fleetRollout } from "./fleet/rollout.js";
+import { fleetStatus } from "./fleet/status.js";
 import { handover } from "./handover/command.js";
 import { handoverState } from "./handover/state.js";
 import { imageBuild } from "./image.js";
@@ -18,6 +21,7 @@ import { snapshotList, snapshotVerify } from "./snapshot/command.js";
 import { snapshotRestore } from "./snapshot/restore.js";
 import { status } from "./status/command.js";
 import { upgrade } from "./upgrade/command.js";
+import { usage } from "./usage/command.js";
 
 export const commands: readonly Command[] = [
   demo,
@@ -32,6 +36,10 @@ export const commands: readonly Command[] = [
   snapshotList,
   snapshotVerify,
   snapshotRestore,
+  fleetPlace,
+  fleetStatus,
+  fleetRollout,
+  usage,
   providerInstall,
   mirrorBuild,
   mirrorServe,

@@ -117,13 +117,22 @@ export function nextRolloutStep(rollout: Rollout): RolloutStep {
   if (badCanary || bad.size > policy.maxFailures) return { kind: "halt", failed, degraded };
 
   let soak: { readonly wave: Wave; readonly until: number } | undefined;
+  const soakAfter = (wave: Wave, members: readonly RolloutCluster[]): void => {
+    const until = Math.max(...members.map(({ updatedAt }) => updatedAt ?? Number.NEGATIVE_INFINITY)) + policy.soakMs;
+    if (until > (soak?.until ?? now)) soak = { wave, until };
+  };
+  // an earlier run may have ended during a soak
+  if (waves[0])
+    soakAfter(
+      waves[0],
+      clusters.filter(({ state }) => state === "unchanged"),
+    );
   for (const wave of waves) {
     const members = wave.clusters.flatMap((name) => byName.get(name) ?? []);
     if (members.some(({ state }) => state === "pending" || state === "updating")) {
       return soak !== undefined && !rollout.paused ? { kind: "wait", reason: "soak", ...soak } : startIn(wave, members, rollout);
     }
-    const until = Math.max(...members.map(({ updatedAt }) => updatedAt ?? Number.NEGATIVE_INFINITY)) + policy.soakMs;
-    if (until > (soak?.until ?? now)) soak = { wave, until };
+    soakAfter(wave, members);
   }
   return { kind: "done", failed, degraded };
 }

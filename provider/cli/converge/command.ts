@@ -1,21 +1,15 @@
 // honest-paas converge: plan and apply until nothing is pending.
-import { mkdirSync, realpathSync, rmSync } from "node:fs";
+import { realpathSync } from "node:fs";
 import { resolve } from "node:path";
 import { systemClock } from "../../base/clock.js";
 import { UserError } from "../../base/user-error.js";
-import { withLock } from "../../mirror/cache.js";
 import { findTerraform, installHint } from "../../terraform/runner/find.js";
 import { stackFolder } from "../../terraform/runner/state.js";
-import { awaitOrphan } from "../../terraform/runner/terraform.js";
 import { type Command, type FlagValues, first, has, type Io, wholeNumber } from "../command.js";
 import { type ConvergeEvent, eventJson } from "./event.js";
 import { converge as loop } from "./loop.js";
 import { eventLines } from "./render.js";
-import { createRunner, filesOf } from "./runner.js";
-
-/** Node agents report every 15 s, so a late report has arrived after this pause. */
-const pauseMs = 20_000;
-const defaultLimit = 100;
+import { defaultLimit, filesOf, pauseMs, withRunner } from "./runner.js";
 
 async function run(flags: FlagValues, io: Io): Promise<number> {
   const json = has(flags, "json");
@@ -45,28 +39,9 @@ async function run(flags: FlagValues, io: Io): Promise<number> {
     ...(flags.var ?? []).map((assignment) => `-var=${assignment}`),
   ];
   const insist = io.insist ?? new AbortController().signal;
-  mkdirSync(files.folder, { recursive: true, mode: 0o700 });
-  return withLock(
-    files.lock,
-    () => note("another converge is running in this stack; waiting for it to finish"),
-    io.signal,
-    async () => {
-      await awaitOrphan(files, note, io.signal);
-      try {
-        return await loop({
-          runner: createRunner({ program: program.path, files, env: io.env, planArgs, note, signal: io.signal, insist }),
-          rules,
-          emit,
-          ask: async (question) => (json ? undefined : io.ask?.(question)),
-          signal: io.signal,
-          pauseMs,
-          clock: systemClock,
-        });
-      } finally {
-        // The last, unapplied plan contains the same secrets as the state.
-        rmSync(files.plan, { force: true });
-      }
-    },
+  const ask = async (question: string): Promise<string | undefined> => (json ? undefined : io.ask?.(question));
+  return withRunner({ program: program.path, files, env: io.env, planArgs, note, signal: io.signal, insist }, (runner) =>
+    loop({ runner, rules, emit, ask, signal: io.signal, pauseMs, clock: systemClock }),
   );
 }
 

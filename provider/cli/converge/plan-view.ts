@@ -1,7 +1,7 @@
 // Summarizes a saved plan (`terraform show -json`) for a rolling update. Pure. The summary holds only names and counts, because
 // the plan itself contains private keys.
 import { ownDesiredRevision } from "../../cluster/rollout/roster.js";
-import { bootType, nodeType, poolType } from "../../managed/resource-types.js";
+import { bootType, hostedControlPlaneType, nodeType, poolType } from "../../managed/resource-types.js";
 import { expectedRolls, isExpected, type PlanConfiguration } from "./expected.js";
 
 export type Action = "create" | "update" | "delete" | "replace" | "forget";
@@ -29,7 +29,7 @@ export interface Machine {
 export interface PlanView {
   readonly changes: readonly Change[];
   readonly machines: readonly Machine[];
-  /** The sum of pending_count over all honest_boot and honest_machine_pool resources, like the outputs of that name. */
+  /** The sum of pending_count over all resources that have it, like the outputs of that name. */
   readonly pending: number;
   /** The apply changes at least one output. */
   readonly outputsChange: boolean;
@@ -69,7 +69,7 @@ export function readPlan(plan: PlanJson): PlanView {
     return [{ address, type, action, expected: makesPlace && isExpected(rolls, resource) }];
   });
   const boots = managed.filter((r) => r.type === bootType && r.deposed === undefined && r.change.after !== null);
-  const pools = managed.filter((r) => r.type === poolType);
+  const pools = managed.filter((r) => r.type === poolType || r.type === hostedControlPlaneType);
   const nodes = new Map(
     managed.flatMap(({ type, deposed, change: { before } }) =>
       type === nodeType && deposed === undefined && before ? [[`${before.cluster}/${before.name}`, before] as const] : [],

@@ -3,14 +3,19 @@ import { execFile } from "node:child_process";
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { withLock } from "../../base/lock.js";
 import { waitReasons } from "../../managed/wait-reason.js";
 import { terraformEnvironment } from "../../terraform/runner/environment.js";
-import { type RunFiles, terraform } from "../../terraform/runner/terraform.js";
+import { awaitOrphan, type RunFiles, terraform } from "../../terraform/runner/terraform.js";
 import { dataFolder } from "../../terraform/runner/workspace.js";
 import type { Planned, RunResult, TerraformRunner } from "./loop.js";
 import { type PlanJson, readPlan } from "./plan-view.js";
 
 const exec = promisify(execFile);
+
+/** Node agents report every 15 s, so a late report has arrived after this pause. */
+export const pauseMs = 20_000;
+export const defaultLimit = 100;
 
 export interface Files extends RunFiles {
   readonly folder: string;
@@ -43,6 +48,26 @@ export interface RunnerOptions {
   readonly note: (text: string) => void;
   readonly signal: AbortSignal;
   readonly insist: AbortSignal;
+}
+
+/** Runs `work` alone in the stack, after any Terraform that an earlier run left behind has ended. */
+export function withRunner<T>(options: RunnerOptions, work: (runner: TerraformRunner) => Promise<T>): Promise<T> {
+  const { files, note, signal } = options;
+  mkdirSync(files.folder, { recursive: true, mode: 0o700 });
+  return withLock(
+    files.lock,
+    () => note("another converge is running in this stack; waiting for it to finish"),
+    signal,
+    async () => {
+      await awaitOrphan(files, note, signal);
+      try {
+        return await work(createRunner(options));
+      } finally {
+        // The last, unapplied plan contains the same secrets as the state.
+        rmSync(files.plan, { force: true });
+      }
+    },
+  );
 }
 
 export function createRunner(options: RunnerOptions): TerraformRunner {

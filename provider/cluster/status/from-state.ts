@@ -99,7 +99,7 @@ const membershipOf = (node: Values, tainted: boolean): Membership => ({
   tainted,
 });
 
-function windowOf(value: unknown): Window | null {
+export function windowOf(value: unknown): Window | null {
   const { days, hour, duration_hours, timezone } = values(value);
   if (typeof hour !== "number" || typeof duration_hours !== "number") return null;
   const named = Array.isArray(days) ? days.filter((day): day is string => typeof day === "string") : [];

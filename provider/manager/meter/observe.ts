@@ -2,6 +2,7 @@
 // All of it comes from the management cluster, so nothing that a tenant can write changes a bill.
 import { memberSelector } from "../../../constructs/spec/hosted-names.js";
 import { inParallel } from "../../base/parallel.js";
+import { groupBy, nodeOf, serves } from "../../cluster/fleet/pods.js";
 import { type Claim, listClaims } from "../../cluster/shard/slots.js";
 import type { KubeClient } from "../../kube/client.js";
 import { configMap, isRecord, type KubeObject } from "../../kube/object.js";
@@ -27,25 +28,11 @@ export interface ShardObservation {
   readonly unread: readonly string[];
 }
 
-type Statuses = readonly { readonly name: string; readonly ready: boolean }[];
-
-const nodeOf = (pod: KubeObject): string => (pod.spec as { readonly nodeName?: string }).nodeName ?? "";
-
-/** The API server's readiness probe asks /readyz, which fails without an etcd quorum. */
-function serves(pod: KubeObject): boolean {
-  const status = (pod.status ?? {}) as { readonly containerStatuses?: Statuses; readonly initContainerStatuses?: Statuses };
-  const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-  return containers.some(({ name, ready }) => name === "kube-apiserver" && ready);
-}
-
 const mibOf = ({ status }: KubeObject): number =>
   Math.floor(parseQuantity((status as { readonly capacity?: { readonly storage?: string } } | undefined)?.capacity?.storage) / 2 ** 20);
 
-function byNamespace(objects: readonly KubeObject[]): (namespace: string) => readonly KubeObject[] {
-  const groups = new Map<string | undefined, KubeObject[]>();
-  for (const object of objects) groups.set(object.metadata.namespace, [...(groups.get(object.metadata.namespace) ?? []), object]);
-  return (namespace) => groups.get(namespace) ?? [];
-}
+const byNamespace = (objects: readonly KubeObject[]): ReturnType<typeof groupBy> =>
+  groupBy(objects, ({ metadata }) => metadata.namespace ?? "");
 
 /** control_plane.move may stay in a spec after the migration has ended. */
 async function isMigrating(client: KubeClient, { moving, namespace }: Claim, signal: AbortSignal): Promise<boolean> {
