@@ -6,6 +6,7 @@ import { tryLock } from "../../base/lock.js";
 import { identityOf } from "../../base/process-identity.js";
 import { shellWord } from "../../base/shell.js";
 import { UserError } from "../../base/user-error.js";
+import { Refusal } from "../../service/core/errors.js";
 import { jsonLog } from "../../service/core/log.js";
 import { keyLines, profileName, type Welcome, welcome } from "../../service/server/first-start.js";
 import { migrateAll, type OpenStore, openStore } from "../../service/server/open-store.js";
@@ -16,11 +17,12 @@ import { createAccountKey, declare, revokeKey } from "../../service/tenancy/oper
 import { type FlagValues, has, type Io } from "../command.js";
 import { withEngineHost } from "../demo/engine-host.js";
 import { hostOf } from "../demo/host.js";
+import { fleetActions } from "./fleet-actions.js";
 import { installPostgres, prepareLocalCloud, prepareRun } from "./host.js";
 import { externalUrl, required, serveSettings, storeLocation } from "./settings.js";
 
 export const expectedMessage = (cause: unknown): string | undefined =>
-  cause instanceof UserError || isUnavailable(cause) ? cause.message : undefined;
+  cause instanceof UserError || cause instanceof Refusal || isUnavailable(cause) ? cause.message : undefined;
 
 function lockFolder(folder: string): () => void {
   const attempt = tryLock(join(folder, "serve.lock"), identityOf(process.pid), 0o600);
@@ -105,7 +107,15 @@ async function apply(flags: FlagValues, io: Io): Promise<void> {
   });
 }
 
+type Action = (flags: FlagValues, io: Io) => Promise<void>;
+
+const onFleet = Object.entries(fleetActions).map(([name, action]): [string, Action] => [
+  name,
+  (flags, io) => withStore(flags, io, (store) => action(store, flags, io)),
+]);
+
 export const actions = {
+  ...(Object.fromEntries(onFleet) as Record<keyof typeof fleetActions, Action>),
   serve,
   migrate,
   apply,
@@ -120,4 +130,4 @@ export const actions = {
   },
   rewrap: (flags, io) =>
     withStore(flags, io, async ({ db, vault }) => io.say(`Encrypted ${await vault.rewrap(db)} data keys with the first key.`)),
-} satisfies Record<string, (flags: FlagValues, io: Io) => Promise<void>>;
+} satisfies Record<string, Action>;

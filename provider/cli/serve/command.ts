@@ -1,6 +1,7 @@
 // honest-paas serve and its subcommands. Only their flags are here: the service is a bundle of its own, which is loaded when one runs.
 import { UserError } from "../../base/user-error.js";
 import type { Command, Flag } from "../command.js";
+import { fleetCommands } from "./fleet-commands.js";
 
 type Actions = typeof import("./actions.js");
 
@@ -46,6 +47,8 @@ export const serveCommands: readonly Command[] = [
       { name: "shard", value: "NAME", help: "The shard whose clusters the runner reconciles. Default: default." },
       { name: "concurrency", value: "N", help: "How many clusters the runner reconciles at once. Default 4." },
       { name: "lease", value: "DURATION", help: "How long after a runner's failure another one takes over. Default 60s." },
+      { name: "health-interval", value: "DURATION", help: "How often the runner asks each cluster's API for its health. Default 60s." },
+      { name: "drift-interval", value: "DURATION", help: "How often the runner plans each cluster to find drift. Default 6h." },
       { name: "region", value: "NAME", help: "The region that clients sign for. Default us-east-1." },
       { name: "tls-cert", value: "FILE", help: "PEM certificate chain of the API." },
       { name: "tls-key", value: "FILE", help: "PEM key of that certificate." },
@@ -95,4 +98,5 @@ export const serveCommands: readonly Command[] = [
     flags: storeFlags,
     run: lazily("rewrap"),
   },
+  ...fleetCommands.map(({ action, flags, ...command }) => ({ ...command, flags: [...flags, ...storeFlags], run: lazily(action) })),
 ];

@@ -7,6 +7,7 @@ import { UserError } from "../../base/user-error.js";
 import { type Address, isLoopback, parseAddress, type Tls } from "../../service/server/listen.js";
 import type { StoreLocation } from "../../service/server/open-store.js";
 import type { ApiOptions } from "../../service/server/start.js";
+import { version } from "../../version.js";
 import { durationIn, type FlagValues, first, has, type Io, wholeNumber } from "../command.js";
 
 type Place = Pick<Io, "env" | "cwd">;
@@ -87,6 +88,9 @@ export function serveSettings(flags: FlagValues, io: Place) {
     shard: first(flags, "shard") ?? "default",
     concurrency: wholeNumber(flags, "concurrency", { min: 1, max: 64, otherwise: 4 }),
     leaseSeconds: durationIn("s", flags, "lease", { min: 5, max: 600, otherwise: 60 }),
+    healthSeconds: durationIn("s", flags, "health-interval", { min: 1, max: 3_600, otherwise: 60 }),
+    driftSeconds: durationIn("s", flags, "drift-interval", { min: 1, max: 2_592_000, otherwise: 21_600 }),
+    release: version,
   };
   return { location, address, tls, api: role === "runner" ? null : apiOf(flags, address, tls), runner: role === "api" ? null : runner };
 }

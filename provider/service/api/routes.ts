@@ -1,5 +1,7 @@
 // Every route of /api/v1. A fixed path comes before one with a parameter in its place.
 import { projectRoutes } from "./clusters/project.js";
+import { clusterFleetRoutes } from "./fleet/clusters.js";
+import { fleetRoutes } from "./fleet/fleet.js";
 import { accountRoutes } from "./tenancy/accounts.js";
 import { auditRoutes } from "./tenancy/audit.js";
 import { billingRoutes } from "./tenancy/billing.js";
@@ -16,4 +18,6 @@ export const routes = [
   ...networkRoutes,
   ...billingRoutes,
   ...auditRoutes,
+  ...clusterFleetRoutes,
+  ...fleetRoutes,
 ] as const;

@@ -2,7 +2,10 @@
 import { defaultVersion, latestOf, supportedVersions, upgradeProblem } from "../../../constructs/spec/version.js";
 import { invalid, Refusal } from "../core/errors.js";
 import { merged } from "../core/json.js";
+import { isDetached } from "../core/maintenance.js";
 import { type Config, currentConfig, type Resource, type Tags, type Update } from "../core/model.js";
+import { chooseOffering } from "../core/offerings.js";
+import { forgetCluster } from "../fleet/detached.js";
 import { type Change, requireIdle } from "./change.js";
 import type { Webhook } from "./service.js";
 import { SpecProblems } from "./validate.js";
@@ -20,9 +23,10 @@ export function resolveVersion(wanted: string = defaultVersion): string {
   );
 }
 
-/** `config.spec` holds only what the tenant chose; the project's settings supply the rest. */
+/** `config.spec` holds only what the tenant chose; the offering and the project's settings supply the rest. */
 export function createCluster(change: Change, webhook: Webhook, name: string, config: Config, tags: Tags): Promise<Resource> {
-  const { cluster: base, cluster_issuers: issuers = [] } = change.project.settings;
+  const { cluster_issuers: issuers = [] } = change.project.settings;
+  const { name: offering, cluster: base } = chooseOffering(change.project.settings, tags);
   return change.createCluster({ kind: "cluster", name, config, tags }, ({ clusterId, spec, gateway }) => {
     const origin = gateway === null ? webhook.url : `https://${gateway}:${webhook.localPort}`;
     if (origin === undefined)
@@ -33,7 +37,7 @@ export function createCluster(change: Change, webhook: Webhook, name: string, co
     const access = { token_webhook: { url: `${origin}/authenticate/${clusterId}`, ca: webhook.ca } };
     // With an empty list, the first issuer needs no rolling update.
     const ready = issuers.length > 0 ? merged({ access_config: { oidc: [] } }, base) : base;
-    return { ...config, spec: [config.spec, spec, { access_config: access }].reduce(merged, ready) };
+    return { recorded: { ...config.recorded, offering }, spec: [config.spec, spec, { access_config: access }].reduce(merged, ready) };
   });
 }
 
@@ -48,6 +52,10 @@ export function upgradeCluster(change: Change, cluster: Resource, wanted: string
 }
 
 export async function deleteCluster(change: Change, cluster: Resource): Promise<Resource> {
+  if (isDetached(cluster)) {
+    await forgetCluster(change.transaction, cluster.id);
+    return { ...cluster, status: "DELETING" };
+  }
   if (cluster.config.recorded.deletionProtection === true)
     throw new Refusal("invalid-request", `Cluster ${cluster.name} has deletion protection. Turn it off first.`);
   const groups = await change.names(cluster, "node-group", { after: "", limit: 10 });

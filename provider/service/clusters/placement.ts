@@ -23,7 +23,7 @@ export interface Placement {
 
 async function emptiestShard(tx: Database): Promise<string> {
   const { rows } = await sql<{ name: string }>`
-    select s.name from shards s left join clusters c on c.shard = s.name and not c.is_network
+    select s.name from shards s left join clusters c on c.shard = s.name and not c.is_network and c.detached_at is null
     group by s.name having count(c.id) < s.capacity order by count(c.id), s.name limit 1`.execute(tx);
   if (!rows[0]) throw new Refusal("quota", "The service has no room for another cluster. Ask the operator to add a shard.");
   return rows[0].name;

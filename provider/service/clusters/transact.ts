@@ -4,6 +4,7 @@ import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
 import { invalid, Refusal } from "../core/errors.js";
 import type { Json } from "../core/model.js";
 import { type Action, authorize, principalArn } from "../core/permissions.js";
+import { refuseIfDetached } from "../fleet/detached.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";
 import { secondsFromNow } from "../store/lease.js";
@@ -48,6 +49,7 @@ async function run(tx: Database, caller: Caller, request: ChangeRequest, work: (
   const checkQuota = await watchQuota(tx, project, shared);
   const change = new Change(tx, { ...caller, project });
   const answer = await work(change);
+  for (const clusterId of change.touched) await refuseIfDetached(tx, clusterId);
   // A deletion must stay possible when a newer release no longer accepts the cluster's spec.
   if (!change.removesOnly) for (const clusterId of change.touched) await validate(tx, clusterId);
   await checkQuota();

@@ -1,8 +1,11 @@
 // Checks a change with the provider's own rules before it is accepted, so that a bad request is refused and does not fail minutes later.
+import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import type { Problem } from "../../../constructs/spec/problem.js";
 import { parseSpec } from "../../managed/input.js";
 import { clusterArguments } from "../core/configuration.js";
 import type { Resource } from "../core/model.js";
+import { withHandle } from "../core/offerings.js";
+import { sampleHandle } from "../fleet/management-clusters.js";
 
 /** Paths are those of the spec, without a node group's prefix. Each API words them in its own field names. */
 export class SpecProblems extends Error {
@@ -11,9 +14,12 @@ export class SpecProblems extends Error {
   }
 }
 
-export function validateCluster(cluster: Resource, parts: readonly Resource[]): void {
+/** Returns the whole spec. That of a hosted cluster has a sample in place of its management cluster. */
+export function validateCluster(cluster: Resource, parts: readonly Resource[]): ClusterSpec {
   const wanted = parts.filter(({ status }) => status !== "DELETING");
   const groups = wanted.filter(({ kind }) => kind === "node-group").map(({ slug, config }) => [slug, config.spec]);
-  const { problems } = parseSpec({ ...clusterArguments(cluster, wanted), node_groups: Object.fromEntries(groups) });
+  const given = withHandle(clusterArguments(cluster, wanted), () => sampleHandle(cluster.config.spec));
+  const { spec, problems } = parseSpec({ ...given, node_groups: Object.fromEntries(groups) });
   if (problems) throw new SpecProblems(problems.map((one) => (one.path[0] === "node_groups" ? { ...one, path: one.path.slice(2) } : one)));
+  return spec;
 }

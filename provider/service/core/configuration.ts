@@ -5,7 +5,9 @@ import { findRelease } from "../../../constructs/spec/addon-catalogue.js";
 import { accessEntryOf, roleBindings } from "./access.js";
 import { Expression, hclBlock } from "./hcl.js";
 import { merged } from "./json.js";
+import { withEffectiveWindow } from "./maintenance.js";
 import { type Json, objectAt, type Resource } from "./model.js";
+import { handleVariable, managementClusterOf, withHandle } from "./offerings.js";
 import { isLocal } from "./project.js";
 
 export const clusterAddress = "honest_cluster.this";
@@ -42,7 +44,7 @@ export function clusterArguments(cluster: Resource, parts: readonly Resource[]):
   const bindings = [...fromOperator("role_bindings"), ...roleBindings(ofKind(parts, "access-entry").map(accessEntryOf))];
   return {
     name: cluster.slug,
-    ...withAddonImages(cluster.config.spec, parts),
+    ...withAddonImages(withEffectiveWindow(cluster), parts),
     access_config: { ...access, role_bindings: bindings, ...(oidc.length > 0 ? { oidc } : {}) },
     // The API enforces deletionProtection, and the runner's guard refuses every deletion that no request asked for.
     deletion_protection: false,
@@ -65,10 +67,15 @@ function requiredProviders(cluster: Resource): Json {
 export function renderConfiguration(cluster: Resource, parts: readonly Resource[]): string {
   const handle = new Expression(`${clusterAddress}.handle`);
   const groups = ofKind(parts, "node-group");
+  const hosted = managementClusterOf(cluster.config.spec) !== undefined;
   const afterGroups = groups.length > 0 ? groups.map((group) => new Expression(String(addressOf(group)))) : null;
   return [
     `terraform {\n${hclBlock("required_providers", requiredProviders(cluster), "  ")}}\n`,
-    hclBlock('resource "honest_cluster" "this"', clusterArguments(cluster, parts)),
+    ...(hosted ? [hclBlock(`variable "${handleVariable}"`, { type: new Expression("string"), sensitive: true })] : []),
+    hclBlock(
+      'resource "honest_cluster" "this"',
+      withHandle(clusterArguments(cluster, parts), () => new Expression(`jsondecode(var.${handleVariable})`)),
+    ),
     ...groups.map(({ slug, config }) =>
       hclBlock(`resource "honest_node_group" "${slug}"`, { cluster: handle, name: slug, ...config.spec }),
     ),

@@ -5,7 +5,11 @@ import { currentConfig, type Health, type Issue, type NodeHealth, objectAt, type
 export type Observation =
   | { readonly reachable: false; readonly reason: string }
   /** `group`: the node group's slug; null for a control plane node. */
-  | { readonly reachable: true; readonly nodes: readonly (NodeHealth & { readonly group: string | null })[] };
+  | {
+      readonly reachable: true;
+      readonly nodes: readonly (NodeHealth & { readonly group: string | null })[];
+      readonly snapshots: NonNullable<Health["snapshots"]>;
+    };
 
 export const unreachableCode = "api-unreachable";
 export const notReadyCode = "nodes-not-ready";
@@ -16,8 +20,7 @@ const atRest = ({ status }: Resource): boolean => status === "ACTIVE" || status 
 function wantedNodes(resource: Resource): number {
   const { spec } = currentConfig(resource);
   if (resource.kind === "node-group") return Number(objectAt(spec, "scaling_config").desired_size);
-  const { mode, replicas = 1 } = objectAt(spec, "control_plane");
-  return mode === "hosted" ? 0 : Number(replicas);
+  return Number(objectAt(spec, "control_plane").replicas ?? 1);
 }
 
 /** `resource`: the cluster or a node group. While the API is unreachable nothing is known about workers, so groups keep their health. */
@@ -25,16 +28,17 @@ export function healthAfter(resource: Resource, seen: Observation): Health | nul
   const own = resource.kind === "cluster";
   if (!seen.reachable) {
     const issue = { code: unreachableCode, message: `The Kubernetes API is not ready: ${seen.reason.slice(0, 500)}` };
-    return own ? { issues: [issue], nodes: resource.health?.nodes ?? [] } : (resource.health ?? null);
+    return own ? { nodes: [], ...resource.health, issues: [issue] } : (resource.health ?? null);
   }
   const nodes = seen.nodes.flatMap(({ group, ...node }) => (group === (own ? null : resource.slug) ? [node] : []));
   const [ready, wanted] = [nodes.filter((node) => node.ready).length, wantedNodes(resource)];
+  const found = { nodes, ...(own ? { snapshots: seen.snapshots } : {}) };
   // During a change, nodes come and go by design.
-  if (ready >= wanted || !atRest(resource)) return { issues: [], nodes };
+  if (ready >= wanted || !atRest(resource)) return { ...found, issues: [] };
   const names = nodes.filter((node) => !node.ready).map(({ name }) => name);
   const which = names.length > 0 ? ` NotReady: ${names.slice(0, 10).join(", ")}.` : "";
   const message = `${ready} of ${wanted} ${own ? "control plane nodes" : "nodes"} are Ready.${which}`;
-  return { issues: [{ code: notReadyCode, message }], nodes };
+  return { ...found, issues: [{ code: notReadyCode, message }] };
 }
 
 /** The errors of its last run, and the findings of the last health check. */

@@ -38,6 +38,8 @@ export interface Health {
   readonly issues: readonly Issue[];
   /** A group's workers, or a cluster's control plane nodes. */
   readonly nodes: readonly NodeHealth[];
+  /** A cluster's etcd snapshots on its control plane's disks. */
+  readonly snapshots?: readonly { readonly id: string; readonly node: string; readonly taken_at: string; readonly size: number | null }[];
 }
 
 /** A Terraform resource that a plan would change. */

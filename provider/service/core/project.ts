@@ -27,6 +27,14 @@ export interface IssuerHost {
 export interface ProjectSettings {
   /** Arguments of honest_cluster. A cluster copies them when it is created. */
   readonly cluster: Json;
+  /** The kinds of cluster that tenants can choose. Each argument in an offering's `cluster` replaces that of the project. */
+  readonly offerings?: Readonly<Record<string, { readonly description?: string; readonly cluster: Json }>>;
+  /** For a request that names none. @default the project's own `cluster` */
+  readonly default_offering?: string;
+  /** Whether a drift check recreates missing machines. @default true */
+  readonly auto_repair?: boolean;
+  /** Whether owners get a cluster's state, and may detach it. @default true */
+  readonly export_state?: boolean;
   /** Arguments of honest_node_group. A node group copies them when it is created. */
   readonly node_group?: Json;
   /** The zones that node groups may use. Each appears as one subnet. */

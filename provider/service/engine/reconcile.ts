@@ -2,28 +2,18 @@
 import { systemClock } from "../../base/clock.js";
 import { recordUsage } from "../billing/intervals.js";
 import { clusterItems } from "../billing/metered.js";
-import type { Log } from "../core/log.js";
-import { isPending, type Resource } from "../core/model.js";
+import { isPending } from "../core/model.js";
 import { type JobResult, jobOf, judge, preparationOf, type Snapshot, type Verdict } from "../core/reconcile.js";
 import { stateEntries } from "../core/state.js";
-import type { Run, RunContext, RunStorage } from "../run/port.js";
-import type { Database } from "../store/database.js";
+import { findSnapshot } from "../fleet/own-change.js";
+import type { Run, RunContext } from "../run/port.js";
 import { acquireLease, type Lease } from "../store/lease.js";
-import { readCheckpoints, readState, writeCheckpoints, writeState } from "../store/states.js";
-import type { Vault } from "../store/vault.js";
-import { cloudCredentials } from "../tenancy/credentials.js";
+import { type Planner, runInputs } from "./cluster-run.js";
 import { type Holding, hold } from "./holding.js";
 import { networkPass, pendingNetwork } from "./network.js";
 import { settle } from "./settle.js";
 
-export interface Reconciler {
-  readonly db: Database;
-  readonly vault: Vault;
-  readonly run: Run;
-  readonly log: Log;
-  /** Also the interval at which unfinished work is tried again. */
-  readonly leaseSeconds: number;
-  readonly shutdown: AbortSignal;
+export interface Reconciler extends Planner {
   readonly onRun: (outcome: "succeeded" | "failed" | "interrupted", seconds: number) => void;
 }
 
@@ -53,13 +43,6 @@ export async function reconcile(reconciler: Reconciler, clusterId: string): Prom
   }
 }
 
-async function snapshotOf(tx: Database, clusterId: string): Promise<Snapshot> {
-  const all: readonly Resource[] = await tx.selectFrom("resources").selectAll().where("cluster_id", "=", clusterId).execute();
-  const cluster = all.find(({ kind }) => kind === "cluster");
-  if (!cluster) throw new Error(`cluster ${clusterId} has no resource`);
-  return { cluster, parts: all.filter((one) => one !== cluster) };
-}
-
 /** Interrupts a create or an update, which may wait for an hour, when the cluster's deletion is requested. */
 async function stopOnDeletion({ db, leaseSeconds }: Reconciler, clusterId: string, stop: AbortController): Promise<void> {
   const deleting = db.selectFrom("resources").select("id").where("id", "=", clusterId).where("status", "=", "DELETING");
@@ -72,18 +55,12 @@ async function stopOnDeletion({ db, leaseSeconds }: Reconciler, clusterId: strin
 
 async function pass(reconciler: Reconciler, { clusterId, projectId }: Lease, { fenced, signal }: Holding): Promise<Next | "again"> {
   const { vault, log, onRun } = reconciler;
-  const snapshot = await fenced((tx) => snapshotOf(tx, clusterId));
+  const snapshot = await fenced((tx) => findSnapshot(tx, clusterId));
+  if (!snapshot) return "nothing";
   const resources = [snapshot.cluster, ...snapshot.parts];
   if (!resources.some(isPending)) return "nothing";
-  const owner = { clusterId, cipher: await fenced((tx) => vault.cipher(tx, projectId)) };
-  const storage: RunStorage = {
-    readState: () => fenced((tx) => readState(tx, owner)),
-    writeState: (text) => fenced((tx) => writeState(tx, owner, text)),
-    readCheckpoints: () => fenced((tx) => readCheckpoints(tx, owner)),
-    writeCheckpoints: (changes) => fenced((tx) => writeCheckpoints(tx, owner, changes)),
-  };
+  const { storage, credentials } = await runInputs(vault, { fenced }, snapshot);
   const about = { project: projectId, cluster: snapshot.cluster.name };
-  const credentials = await fenced((tx) => cloudCredentials(tx, owner.cipher, projectId));
   const stop = new AbortController();
   if (signal.aborted) return "soon";
   signal.addEventListener("abort", () => stop.abort(signal.reason), { signal: stop.signal });
@@ -110,6 +87,8 @@ async function pass(reconciler: Reconciler, { clusterId, projectId }: Lease, { f
   const verdicts = judge(snapshot, result, state);
   await fenced(async (tx) => {
     await recordUsage(tx, { projectId, clusterId, clusterName: snapshot.cluster.name }, clusterItems(state, resources), new Date());
+    const drifted = tx.updateTable("resources").where("cluster_id", "=", clusterId).where("drift", "is not", null);
+    if (outcome === "succeeded") await drifted.set({ drift: null }).execute();
     for (const resource of resources) {
       const verdict = verdicts.get(resource.id);
       if (verdict && verdict.kind !== "waiting") await settle(tx, resource, verdict);

@@ -1,5 +1,6 @@
 // A runner: takes the workflows of one shard's queue from DBOS, and those of runners that stopped reporting. Only this file uses DBOS.
 import { randomUUID } from "node:crypto";
+import { setMaxListeners } from "node:events";
 import { DBOS } from "@dbos-inc/dbos-sdk";
 import { sql } from "kysely";
 import { systemClock } from "../../base/clock.js";
@@ -8,12 +9,26 @@ import { closeInvoices } from "../billing/invoices.js";
 import { errorText, type Log } from "../core/log.js";
 import { type Database, whileUnavailable } from "../store/database.js";
 import { secondsFromNow } from "../store/lease.js";
-import { applicationName, applicationVersion, enqueueReconcile, queueOf, reconcileWorkflow, workflowPrefix } from "../store/queue.js";
+import {
+  applicationName,
+  applicationVersion,
+  driftWorkflow,
+  enqueueReconcile,
+  queueOf,
+  reconcileWorkflow,
+  rolloutWorkflow,
+  workflowPrefix,
+} from "../store/queue.js";
+import { checkDrift } from "./drift-checks.js";
+import type { Schedules } from "./health-checks.js";
 import { type Next, type Reconciler, reconcile } from "./reconcile.js";
+import { advanceRollout } from "./rollout.js";
+import { dutiesOf } from "./schedules.js";
 
-export interface RunnerOptions extends Omit<Reconciler, "shutdown"> {
+export interface RunnerOptions extends Omit<Reconciler & Schedules, "shutdown"> {
   readonly databaseUrl: string;
-  readonly shard: string;
+  /** Its version of honest-paas. */
+  readonly release: string;
   /** How many clusters it reconciles at once. */
   readonly concurrency: number;
 }
@@ -61,6 +76,26 @@ function registerReconcile(reconciler: Reconciler, running: Set<Promise<unknown>
     },
     { name: reconcileWorkflow },
   );
+}
+
+/** Workflows of one step, which a schedule enqueues again if it fails. */
+function registerFleetWork(schedules: Schedules, running: Set<Promise<unknown>>, executing: Set<string>): void {
+  const steps = { [driftWorkflow]: checkDrift, [rolloutWorkflow]: advanceRollout };
+  for (const [name, step] of Object.entries(steps)) {
+    const attempt = (id: string, tick: number): Promise<void> => {
+      const work = step(schedules, id, tick).catch((cause) => schedules.log("warn", `${name} failed`, { id, error: errorText(cause) }));
+      running.add(work);
+      return work.finally(() => running.delete(work));
+    };
+    DBOS.registerWorkflow(
+      async (id: string, tick: number): Promise<void> => {
+        const workflowId = String(DBOS.workflowID);
+        executing.add(workflowId);
+        await DBOS.runStep(() => attempt(id, tick), { name }).finally(() => executing.delete(workflowId));
+      },
+      { name },
+    );
+  }
 }
 
 /**
@@ -111,12 +146,14 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
     throw new UserError(`--shard is "${shard}". Allowed: ${shards.join(", ")}. Declare other shards with honest-paas serve apply.`);
   const id = randomUUID();
   const [shutdown, stopped] = [new AbortController(), new AbortController()];
+  // Each loop, run and health check listens.
+  setMaxListeners(0, shutdown.signal, stopped.signal);
   const [running, executing] = [new Set<Promise<unknown>>(), new Set<string>()];
   const heartbeat = async (): Promise<void> => {
     const alive = { alive_until: secondsFromNow(leaseSeconds) };
     await db
       .insertInto("runners")
-      .values({ id, shard, ...alive })
+      .values({ id, shard, release: options.release, ...alive })
       .onConflict((conflict) => conflict.column("id").doUpdateSet(alive))
       .execute();
   };
@@ -140,7 +177,9 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
     enableOTLP: false,
     logger: engineLogger(log),
   });
-  registerReconcile({ ...options, shutdown: shutdown.signal }, running, executing);
+  const engine = { ...options, shutdown: shutdown.signal };
+  registerReconcile(engine, running, executing);
+  registerFleetWork(engine, running, executing);
   await DBOS.launch();
   await DBOS.registerQueue(queueOf(shard), {
     partitionConcurrency: 1,
@@ -160,6 +199,7 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
     every(leaseSeconds * 250, "takeover", takeOver(options, id, executing)),
     every(leaseSeconds * 1_000, "housekeeping", () => tidy(db, shard)),
     every(3_600_000, "closing invoices", () => closeInvoices(db, log, new Date())),
+    ...dutiesOf(engine).map(([seconds, what, work]) => every(seconds * 1_000, what, work)),
   ];
   return {
     async stop() {

@@ -11,12 +11,18 @@ interface ShardRow {
   readonly clusters: number;
   readonly pending: number;
   readonly runners: number;
+  readonly unhealthy: number;
+  readonly drifted: number;
+  readonly halted: number;
 }
 
 const gauges = {
   clusters: "Clusters in the shard.",
   pending: "Clusters in the shard with a request that is not finished.",
   runners: "Runners of the shard that report.",
+  unhealthy: "Clusters in the shard whose last health check found an issue.",
+  drifted: "Clusters in the shard whose last drift check found a difference.",
+  halted: "Halted rollouts that include the shard.",
 } as const;
 
 export function healthRoutes(db: Database, { registry }: Metrics): Hono<{ Bindings: HttpBindings }> {
@@ -28,9 +34,14 @@ export function healthRoutes(db: Database, { registry }: Metrics): Hono<{ Bindin
   );
   const shards = sql<ShardRow>`
     select s.name,
-      (select count(*) from clusters c where c.shard = s.name and not c.is_network)::int as clusters,
+      (select count(*) from clusters c where c.shard = s.name and not c.is_network and c.detached_at is null)::int as clusters,
       (select count(distinct c.id) from resources r join clusters c on c.id = r.cluster_id
         where c.shard = s.name and r.generation > r.settled_generation)::int as pending,
+      (select count(distinct c.id) from resources r join clusters c on c.id = r.cluster_id
+        where c.shard = s.name and r.health->'issues' <> '[]')::int as unhealthy,
+      (select count(distinct c.id) from resources r join clusters c on c.id = r.cluster_id
+        where c.shard = s.name and r.drift is not null and c.detached_at is null)::int as drifted,
+      (select count(*) from rollouts o where o.status = 'halted' and s.name = any(o.shards))::int as halted,
       (select count(*) from runners n where n.shard = s.name and n.alive_until > now())::int as runners
     from shards s`;
 

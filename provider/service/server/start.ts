@@ -12,8 +12,9 @@ import { createMetrics } from "../clusters/metrics.js";
 import type { Service } from "../clusters/service.js";
 import { consoleRoutes } from "../console/routes.js";
 import { errorText, type Log } from "../core/log.js";
-import { startRunner } from "../engine/runner.js";
-import type { Run } from "../run/port.js";
+import { startShardRunner } from "../engine/release.js";
+import type { RunnerOptions } from "../engine/runner.js";
+import { probeCluster } from "../fleet/probe.js";
 import { type Database, isUnavailable } from "../store/database.js";
 import type { Vault } from "../store/vault.js";
 import { keyFinder } from "../tenancy/keys.js";
@@ -41,7 +42,7 @@ export interface ProcessOptions extends Store {
   readonly address: Address;
   readonly tls: Tls | undefined;
   readonly api: ApiOptions | null;
-  readonly runner: { readonly run: Run; readonly shard: string; readonly concurrency: number; readonly leaseSeconds: number } | null;
+  readonly runner: (Omit<RunnerOptions, keyof Store | "log" | "onRun" | "probe"> & Partial<Pick<RunnerOptions, "probe">>) | null;
 }
 
 export interface Started {
@@ -96,7 +97,8 @@ export async function startService(options: ProcessOptions): Promise<Started> {
     const main = await listen(app, address, options.tls).catch(explained("listen", address));
     listeners.push(main);
     const onRun = (outcome: string, seconds: number): void => metrics.runs.observe({ outcome }, seconds);
-    const running = runner && (await startRunner({ ...runner, databaseUrl: options.databaseUrl, db, vault, log, onRun }));
+    const running =
+      runner && (await startShardRunner({ probe: probeCluster, ...runner, databaseUrl: options.databaseUrl, db, vault, log, onRun }));
     log("info", "started", { host: address.host, port: main.port, api: api !== null, shard: runner?.shard });
     return { port: main.port, stop: async () => void (await Promise.all([closeAll(), running?.stop()])) };
   } catch (cause) {

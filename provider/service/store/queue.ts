@@ -8,23 +8,39 @@ export const applicationName = "honest-paas";
 export const applicationVersion = "1";
 export const reconcileWorkflow = "reconcile-1";
 
+export const driftWorkflow = "drift-1";
+export const rolloutWorkflow = "rollout-1";
+
 export const queueOf = (shard: string): string => `shard-${shard}`;
 
 /** Every workflow id of a cluster starts with this. */
 export const workflowPrefix = (clusterId: string): string => `${clusterId}/`;
 
+export interface Work {
+  readonly workflow: string;
+  readonly shard: string;
+  /** Of a cluster or a rollout: the workflow's first argument, and its partition. */
+  readonly id: string;
+  /** The second argument. */
+  readonly tick?: number;
+  readonly delaySeconds?: number;
+}
+
+export async function enqueueWork(db: Database, { workflow, shard, id, tick, delaySeconds = 0 }: Work): Promise<void> {
+  await sql`select dbos.enqueue_workflow(
+    workflow_name => ${workflow},
+    queue_name => ${queueOf(shard)},
+    positional_args => array[to_json(${id}::text)${tick === undefined ? sql`` : sql`, to_json(${tick}::int)`}],
+    workflow_id => ${workflowPrefix(id) + randomUUID()},
+    app_version => ${applicationVersion},
+    application_name => ${applicationName},
+    queue_partition_key => ${id},
+    delay_until_epoch_ms => ${delaySeconds > 0 ? Math.round(Date.now() + delaySeconds * 1_000) : null}
+  )`.execute(db);
+}
+
 /** Does nothing if the cluster no longer exists. */
 export async function enqueueReconcile(db: Database, clusterId: string, delaySeconds = 0): Promise<void> {
   const cluster = await db.selectFrom("clusters").select("shard").where("id", "=", clusterId).executeTakeFirst();
-  if (!cluster) return;
-  await sql`select dbos.enqueue_workflow(
-    workflow_name => ${reconcileWorkflow},
-    queue_name => ${queueOf(cluster.shard)},
-    positional_args => array[to_json(${clusterId}::text)],
-    workflow_id => ${workflowPrefix(clusterId) + randomUUID()},
-    app_version => ${applicationVersion},
-    application_name => ${applicationName},
-    queue_partition_key => ${clusterId},
-    delay_until_epoch_ms => ${delaySeconds > 0 ? Date.now() + delaySeconds * 1_000 : null}
-  )`.execute(db);
+  if (cluster) await enqueueWork(db, { workflow: reconcileWorkflow, shard: cluster.shard, id: clusterId, delaySeconds });
 }

@@ -8,8 +8,11 @@ import { parseSpec } from "../../managed/input.js";
 import { type BillingDeclaration, checkPrices } from "../billing/prices.js";
 import { merged } from "../core/json.js";
 import { objectAt } from "../core/model.js";
+import { withHandle } from "../core/offerings.js";
 import { type IssuerHost, isLocal, type ProjectSettings, type Quota } from "../core/project.js";
 import { schemaProblem } from "../core/schema-problem.js";
+import { managementClusters, offeringProblems, projectFleet } from "../fleet/declaration.js";
+import { sampleHandle } from "../fleet/management-clusters.js";
 import type { AccountSettings } from "./accounts.js";
 import { billing, count, mapOf, object, organizationTenancy, projectTenancy, text } from "./declaration-schema.js";
 import type { IssuerSettings } from "./issuers.js";
@@ -35,6 +38,8 @@ export interface OrganizationDeclaration {
 export interface Declaration {
   readonly billing?: BillingDeclaration;
   readonly shards?: Readonly<Record<string, { readonly capacity: number }>>;
+  /** Each with the variable of the `serve apply` process that holds the handle of its honest_shard. */
+  readonly management_clusters?: Readonly<Record<string, { readonly handle_from_env: string }>>;
   readonly organizations?: Readonly<Record<string, OrganizationDeclaration>>;
 }
 
@@ -48,6 +53,7 @@ const project = object(
     rate: object({ reads: count(1), writes: count(1) }),
     credentials_from_env: mapOf(text, "^[A-Z][A-Z0-9_]*$"),
     ...projectTenancy,
+    ...projectFleet,
   },
   ["cluster", "zones"],
 );
@@ -55,6 +61,7 @@ const project = object(
 const schema = object({
   billing,
   shards: mapOf(object({ capacity: { ...count(0), maximum: 500 } }, ["capacity"])),
+  management_clusters: managementClusters,
   organizations: mapOf(object({ projects: mapOf(project), ...organizationTenancy }, ["projects"])),
 });
 
@@ -69,7 +76,7 @@ function settingsProblems(settings: ProjectSettings): readonly string[] {
   const typed = Object.values(types).map((type) => ({ ...group, instance_types: [type] }));
   const samples = (typed.length > 0 ? typed : [group]).map((one, n) => [`g${n}`, { ...one, zones, scaling_config: { desired_size: 0 } }]);
   const { problems = [] } = parseSpec({
-    ...merged(cluster, { vpc_config: settings.network }),
+    ...withHandle(merged(cluster, { vpc_config: settings.network }), () => sampleHandle(cluster)),
     name: "sample",
     version: defaultVersion,
     node_groups: Object.fromEntries(samples),
@@ -91,7 +98,7 @@ export function parseDeclaration(source: string, where: string): Declaration {
   if (!validate(data)) throw new UserError(`${where}: ${(validate.errors ?? []).slice(0, 1).map(schemaProblem).join("")}`);
   const problems = Object.entries(data.organizations ?? {}).flatMap(([organization, { projects, quota }]) =>
     Object.entries(projects).flatMap(([name, settings]) =>
-      [...settingsProblems(settings), ...sizeProblems(settings, [settings.quota, quota])].map(
+      [...offeringProblems(settings, settingsProblems), ...sizeProblems(settings, [settings.quota, quota])].map(
         (problem) => `${where}: organizations.${organization}.projects.${name}.${problem}`,
       ),
     ),

@@ -4,6 +4,8 @@ import { UserError } from "../../base/user-error.js";
 import { Refusal } from "../core/errors.js";
 import { newProjectId } from "../core/names.js";
 import type { Principal } from "../core/permissions.js";
+import { requireManagementClusters } from "../fleet/declaration.js";
+import { declareManagementCluster } from "../fleet/management-clusters.js";
 import { createNetwork } from "../network/networks.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";
@@ -28,6 +30,7 @@ function valuesOf(variables: Readonly<Record<string, string>>, env: Env, path: s
 
 async function declareProject(tx: Database, vault: Vault, organizationId: string, path: string, declared: ProjectDeclaration, env: Env) {
   const { quota = {}, credentials_from_env: variables, service_accounts: accounts = {}, ...settings } = declared;
+  await requireManagementClusters(tx, path, settings);
   const values = { settings: JSON.stringify(settings), quota: JSON.stringify(quota) };
   const { id } = await tx
     .insertInto("projects")
@@ -74,6 +77,8 @@ export const declare = (db: Database, vault: Vault, declaration: Declaration, en
         .values({ name, capacity })
         .onConflict((conflict) => conflict.column("name").doUpdateSet({ capacity }))
         .execute();
+    for (const [name, { handle_from_env: variable }] of Object.entries(declaration.management_clusters ?? {}))
+      await declareManagementCluster(tx, vault, name, env[variable]);
     const ids = new Map<string, string>();
     for (const [name, declared] of Object.entries(declaration.organizations ?? {})) {
       const own = await declareOrganization(tx, vault, name, declared, env).catch((cause: unknown) => {

@@ -2,8 +2,9 @@
 //   hold/WORD  blocks the change of every resource whose cluster or address contains WORD, after its "cloud call"
 //   fail/WORD  fails that change;  pending/WORD  leaves it PENDING
 //   lost/WORD  makes a plan create its machine, until an apply has done so;  drift/WORD  makes a plan update a firewall
+// WORD may also match the resource's Kubernetes version, or "@RELEASE" of the runner. outputs.json overrides attributes of each resource.
 // It appends its cloud calls to cloud.log, and writes each cluster's last configuration to CLUSTER.tf.
-import { appendFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { systemClock } from "../../../provider/base/clock.js";
 import type { Json, PlannedChange } from "../../../provider/service/core/model.js";
@@ -11,13 +12,14 @@ import type { JobError } from "../../../provider/service/core/reconcile.js";
 import { stateEntries } from "../../../provider/service/core/state.js";
 import type { Run } from "../../../provider/service/run/port.js";
 import { fakeNetworkRun } from "./fake-network.js";
+import { fakeAccess, versionIn } from "./fake-probe.js";
 
 export const controls = ["hold", "fail", "pending", "lost", "drift", "down", "not-ready"] as const;
 /** In every state and checkpoint, as a private key would be. */
 export const stateCanary = "canary-in-the-state";
 
 export const fakeRun =
-  (folder: string): Run =>
+  (folder: string, release = ""): Run =>
   async (job, { storage, signal, credentials }) => {
     if (job.file) return fakeNetworkRun(folder)(job, { storage, signal, credentials, progress: () => undefined });
     const blocks = [...job.configuration.matchAll(/^resource "(\w+)" "([\w-]+)" \{\n[\s\S]*?^\}/gm)];
@@ -25,7 +27,9 @@ export const fakeRun =
     const cluster = /^ {2}name = "(.*)"$/m.exec(job.configuration)?.[1] ?? "";
     const state = new Map<string, Json>([...stateEntries(await storage.readState())].map(([address, one]) => [address, one.attributes]));
     const words = (control: string, address: string): string[] =>
-      readdirSync(join(folder, control)).filter((word) => `${cluster} ${address}`.includes(word));
+      readdirSync(join(folder, control)).filter((word) =>
+        `${cluster} ${address} ${versionIn(wanted.get(address))} @${release}`.includes(word),
+      );
     const has = (control: string, address: string): boolean => words(control, address).length > 0;
     if (job.planOnly) {
       const changes = [...new Set([...wanted.keys(), ...state.keys()])].flatMap((address): PlannedChange[] => {
@@ -68,9 +72,14 @@ export const fakeRun =
       for (const word of words("lost", address)) rmSync(join(folder, "lost", word));
       completed.push(address);
     }
+    const overrides = join(folder, "outputs.json");
+    const more = {
+      admin_access: fakeAccess(cluster, state),
+      ...(existsSync(overrides) ? JSON.parse(readFileSync(overrides, "utf8")) : {}),
+    };
     const resources = [...state].map(([address, attributes]) => {
       const [type, name] = address.split(".");
-      return { mode: "managed", type, name, instances: [{ attributes }] };
+      return { mode: "managed", type, name, instances: [{ attributes: { ...attributes, ...more } }] };
     });
     await storage.writeState(JSON.stringify({ version: 4, resources }));
     await storage.writeCheckpoints({ complete: true, files: [] });

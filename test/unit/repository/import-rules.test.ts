@@ -119,7 +119,7 @@ const rules: readonly Rule[] = [
     ],
     packages: [
       ...["@dbos-inc/dbos-sdk", "pg", "kysely", "hono", "@hono/node-server", "@smithy/signature-v4", "prom-client"],
-      ...["rate-limiter-flexible", "@sinclair/typebox", "openid-client", "jose", "undici", "ajv", "yaml", "fast-xml-parser"],
+      ...["rate-limiter-flexible", "@sinclair/typebox", "semver", "openid-client", "jose", "undici", "ajv", "yaml", "fast-xml-parser"],
     ],
     why: "the service has no cloud client: it only runs Terraform",
   },

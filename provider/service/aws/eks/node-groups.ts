@@ -3,6 +3,7 @@ import { upgradeProblem } from "../../../../constructs/spec/version.js";
 import { minorOf, workerVersion } from "../../clusters/lifecycle.js";
 import { SpecProblems } from "../../clusters/validate.js";
 import { invalid } from "../../core/errors.js";
+import { isDegraded } from "../../core/health.js";
 import { merged } from "../../core/json.js";
 import { type Config, currentConfig, type Json, objectAt, type Resource } from "../../core/model.js";
 import { isLocal, type Project } from "../../core/project.js";
@@ -28,7 +29,7 @@ function groupView(cluster: Resource, group: Resource, region: string): Json {
       ...{ scalingConfig: { minSize, maxSize, desiredSize }, labels: objectAt(spec, "labels"), taints: taintsOf(spec) },
       nodeRepairConfig: spec.node_repair_config && { enabled: objectAt(spec, "node_repair_config").enabled },
       // EKS has no status for a failed update, and a group that is not as it was asked to be is not healthy.
-      status: group.status === "UPDATE_FAILED" ? "DEGRADED" : group.status,
+      status: group.status === "UPDATE_FAILED" || isDegraded(group) ? "DEGRADED" : group.status,
       health: healthOf(group, group.status === "CREATE_FAILED" ? "NodeCreationFailure" : "InternalFailure"),
       resources: { autoScalingGroups: [] },
     },

@@ -1,6 +1,7 @@
 // What the views of all resources share: ARNs, times, tags, subnets and updates.
 import type { UpdateRequest } from "../../clusters/change.js";
 import { invalid } from "../../core/errors.js";
+import { issuesOf, notReadyCode, unreachableCode } from "../../core/health.js";
 import type { Issue, Json, Kind, Resource, Tags, Update } from "../../core/model.js";
 import type { Project } from "../../core/project.js";
 
@@ -25,9 +26,18 @@ export const epoch = (time: Date | number): number => Number(time) / 1_000;
 /** EKS has a closed list of issue codes, so the provider's code goes into the message. */
 const issueText = ({ code, message }: Issue): string => `${message} (${code})`;
 
-export const healthOf = ({ issues }: Resource, code: string): Json => ({
-  issues: issues.map((issue) => ({ code, message: issueText(issue), resourceIds: [] })),
-});
+/** `failure`: the EKS code for an error of a run. */
+export function healthOf(resource: Resource, failure: string): Json {
+  const ofNodes = resource.kind === "cluster" ? "Other" : "NodeCreationFailure";
+  const codes = new Map([
+    [unreachableCode, "ClusterUnreachable"],
+    [notReadyCode, ofNodes],
+    ["detached", "Other"],
+  ]);
+  return {
+    issues: issuesOf(resource).map((issue) => ({ code: codes.get(issue.code) ?? failure, message: issueText(issue), resourceIds: [] })),
+  };
+}
 
 export const updateView = ({ id, status, type, params, created_at, issues }: Update): Json => ({
   update: {

@@ -1,0 +1,89 @@
+// How a tenant leaves: the configuration and the state that the service runs, and the end of its management.
+import { sql } from "kysely";
+import { endUsage } from "../billing/intervals.js";
+import type { Change } from "../clusters/change.js";
+import { addressOf, renderConfiguration } from "../core/configuration.js";
+import { Refusal } from "../core/errors.js";
+import { isDetached } from "../core/maintenance.js";
+import { isPending, kindNames, type Resource } from "../core/model.js";
+import { managementClusterOf } from "../core/offerings.js";
+import { exportNetwork } from "../network/export.js";
+import { readState } from "../store/states.js";
+import type { Vault } from "../store/vault.js";
+
+export type Export = {
+  /** By relative path. */
+  readonly files: Readonly<Record<string, string>>;
+  /** What is missing, and why the first plan might not be empty. */
+  readonly notes: readonly string[];
+};
+
+/** Why the tenant cannot have the state; null if it can. */
+function stateWithheld({ project }: Change, cluster: Resource): string | null {
+  if (managementClusterOf(cluster.config.spec) !== undefined)
+    return "its control plane is hosted, so its state gives access to the management cluster";
+  return project.settings.export_state === false ? "the operator does not allow the export of this project's states" : null;
+}
+
+/** `cluster` must be locked, as `Change.cluster` returns it, so that no run writes meanwhile. */
+export async function exportCluster(change: Change, vault: Vault, cluster: Resource): Promise<Export> {
+  const { transaction: tx, project } = change;
+  const parts = await change.parts(cluster);
+  const busy = [cluster, ...parts].find(isPending);
+  if (busy)
+    throw new Refusal("conflict", `A change of the ${kindNames[busy.kind]} ${busy.name} is in progress. Try again when it has finished.`);
+  const configuration = { "main.tf": renderConfiguration(cluster, parts) };
+  const withheld = stateWithheld(change, cluster);
+  if (withheld)
+    return { files: configuration, notes: [`There is no state, because ${withheld}. Create a new cluster, and restore an etcd snapshot.`] };
+
+  const state = await readState(tx, { clusterId: cluster.id, cipher: await vault.cipher(tx, project.id) });
+  const network = await exportNetwork(tx, vault, project.id);
+  const differing = [cluster, ...parts].filter((one) => addressOf(one) !== null && (one.status !== "ACTIVE" || one.drift));
+  return {
+    files: {
+      ...configuration,
+      ...(state === null ? {} : { "terraform.tfstate": state }),
+      ...(network ? { "network/main.tf.json": network.configuration, "network/terraform.tfstate": network.state } : {}),
+    },
+    notes: [
+      ...differing.map(
+        ({ kind, name, status }) =>
+          `The ${kindNames[kind]} ${name} ${status === "ACTIVE" ? "has drifted" : `is ${status}`}, so the first plan may show changes.`,
+      ),
+      ...(network
+        ? ["The service still manages the network, which the project's clusters share. Do not apply its copy while it does."]
+        : []),
+    ],
+  };
+}
+
+const detachedIssue = {
+  code: "detached",
+  message: "The cluster was detached, and the service does not manage it. Deleting it removes only this record",
+};
+
+/** The record and the state stay until the tenant deletes them, so that an answer that was lost can be fetched again. */
+export async function detachCluster(change: Change, vault: Vault, cluster: Resource): Promise<Export> {
+  const tx = change.transaction;
+  const withheld = stateWithheld(change, cluster);
+  if (withheld) throw new Refusal("conflict", `Cluster ${cluster.name} cannot be detached, because ${withheld}.`);
+  const exported = await exportCluster(change, vault, cluster);
+  if (isDetached(cluster)) return exported;
+  await change.record(cluster, { ...cluster.config.recorded, detached: true });
+  // The new lease number stops a drift check that is running.
+  await tx
+    .updateTable("clusters")
+    .set((row) => ({ detached_at: sql<Date>`now()`, lease: row("lease", "+", 1), lease_until: null }))
+    .where("id", "=", cluster.id)
+    .execute();
+  await tx.updateTable("resources").set({ health: null }).where("cluster_id", "=", cluster.id).execute();
+  await tx
+    .updateTable("resources")
+    .set({ issues: JSON.stringify([detachedIssue]) })
+    .where("id", "=", cluster.id)
+    .execute();
+  await tx.deleteFrom("checks").where("cluster_id", "=", cluster.id).execute();
+  await endUsage(tx, cluster.id, new Date());
+  return exported;
+}
