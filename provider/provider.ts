@@ -14,6 +14,7 @@ import { honestLocalDisk } from "./resources/local/disk.js";
 import { honestLocalImages } from "./resources/local/images.js";
 import { honestLocalMachine } from "./resources/local/machine.js";
 import { honestLocalNetwork } from "./resources/local/network.js";
+import { honestMove } from "./resources/move/resource.js";
 import { honestNode } from "./resources/node/resource.js";
 import { honestNodeGroup } from "./resources/node-group/resource.js";
 import { honestPki } from "./resources/pki/resource.js";
@@ -32,7 +33,7 @@ import { version } from "./version.js";
 /** The constructs declare these as Terraform resources; the managed resources run them in process. */
 const own: readonly Resource[] = [
   ...[honestPki, honestBoot, honestNode, machinePool(poolCloud), honestBarrier],
-  ...[honestShard, honestHostedSlot, honestHostedControlPlane],
+  ...[honestShard, honestHostedSlot, honestMove, honestHostedControlPlane],
   ...[honestLocalNetwork, honestLocalDisk, honestLocalMachine, honestLocalBalancer, honestLocalApi, honestLocalImages],
 ].map((resource) => guardedLowLevel(withSpellings(resource)));
 const inProcess: readonly Resource[] = [...own, guardedManaged(honestAddon)];

@@ -166,9 +166,9 @@ class MachineMove:
             write_json(STATE + "/move.json", wanted)
             self.request = wanted
         if (self.out or self.joins or self.request) and abs(time.monotonic() - self.pointed) >= POLICY_SECONDS:
+            self.joins = self.joins and not os.path.exists(DISK + "/had-quorum")
             self.machine.point_endpoint()
             self.pointed = time.monotonic()
-            self.joins = self.joins and not os.path.exists(DISK + "/had-quorum")
         if not self.moving and os.path.exists(OVERRIDE):
             os.remove(OVERRIDE)
         etcd.remote = self.move.answering(hosts_file.peer_names(self.request))

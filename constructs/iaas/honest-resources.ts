@@ -97,6 +97,7 @@ export function machine({ spec: { restore, ...spec } }: Pick<Member, "spec">): A
 
 function boot(place: Place, member: Member, rollout: RolloutArgs): VendorResource {
   const { blueprint, limits } = place;
+  const { move } = place.spec.control_plane;
   return {
     type: "honest_boot",
     name: bootName(member),
@@ -104,6 +105,7 @@ function boot(place: Place, member: Member, rollout: RolloutArgs): VendorResourc
       spec: machine(member),
       late: { endpoint_address: member.endpointAddress, pki: ref(pkiName, "bundle"), ...rollout.late },
       born: ref(pkiName, "born"),
+      joins: member.role === "control-plane" && move?.from === "hosted" ? true : null,
       retired: retired(blueprint),
       members: controlPlaneNames(blueprint, member),
       roster: rollout.roster,

@@ -80,6 +80,7 @@ function controlPlane({ spec, blueprint, limits }: Place, hosted: HostedControlP
       self_heal: blueprint.selfHeal,
       oidc,
       audit_target,
+      move: wanted.move && (hosted.isTarget ? "joins" : "leaves"),
     }),
     lifecycle: { preventDestroy: blueprint.protected },
   };

@@ -22,6 +22,7 @@ import {
 import { hostedBarrierArgs, hostedResources } from "./hosted-resources.js";
 import { poolResources } from "./machine-pool.js";
 import type { Context, Mapping } from "./mapping.js";
+import { moveResources } from "./move-resource.js";
 import { type Arg, ref, type VendorResource } from "./resource.js";
 import { partArgs } from "./system-parts.js";
 
@@ -46,17 +47,20 @@ export function mapCluster(spec: ClusterSpec, blueprint: Blueprint, mapping: Map
   const besides = ({ machine }: Member): readonly string[] =>
     (madeFor.get(machine) ?? []).map(({ name }) => name).filter((name) => name !== machine);
   const hosted = hostedResources(place);
+  const machines = blueprint.controlPlanes.flatMap((member) => [member.machine, ...besides(member)]);
+  const move = moveResources(place, [...way, ...machines, ...hosted.map(({ name }) => name)]);
   const own: readonly VendorResource[] = [
     pki(place),
     ...blueprint.controlPlanes.flatMap((member: ControlPlane) => [
       controlPlaneBoot(place, member),
-      controlPlaneNode(place, member, [...way, ...besides(member)]),
+      controlPlaneNode(place, member, [...way, ...besides(member), ...move.map(({ name }) => name)]),
     ]),
     ...blueprint.groups.flatMap((group) => {
       const workerBoot = workerBootIn(place, group);
       return group.workers.flatMap((member) => [workerBoot(member), workerNode(place, group, member, besides(member))]);
     }),
     ...hosted,
+    ...move,
     // Without control plane nodes, nothing else keeps the API reachable until the pool's machines are deleted.
     ...pools.map(({ pool }) =>
       hosted.length === 0 ? pool : { ...pool, dependsOn: [...(pool.dependsOn ?? []), ...way, ...hosted.map(({ name }) => name)] },

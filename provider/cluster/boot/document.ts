@@ -80,6 +80,8 @@ export interface DocumentInputs {
   readonly labels: Readonly<Record<string, string>>;
   /** The API server has been reached at least once, so the document does not permit a bootstrap. */
   readonly born: boolean;
+  /** The control plane is migrating to this machine from a shard. @default false */
+  readonly joins?: boolean;
   /** Set while the snapshot named in the spec has yet to be restored. @default null */
   readonly restore?: RestoreSource | null;
   /** How often auto-repair replaced the machine. The revision stays, so this count makes the user-data differ. @default 0 */
@@ -144,6 +146,7 @@ export function bootDocument(inputs: DocumentInputs): Record<string, unknown> {
     etcd: controlPlane ? { disk: diskName(late.etcd_disk ?? ""), number: etcdNumber(spec) } : null,
     ...(restore ? { restore } : {}),
     ...(apiServer ? { api_server: apiServer } : {}),
+    ...(controlPlane && inputs.joins ? { joins: true } : {}),
     ticket: controlPlane && !inputs.born ? { cluster_uid: pki.uid, not_after: pki.ticket_not_after } : null,
     pki: controlPlane
       ? {

@@ -4,6 +4,7 @@ import { takeLease } from "../../kube/lease.js";
 import { type Failure, type Outcome, ok, timedOut } from "../../kube/outcome.js";
 import { done, isTransient, notYet, poll } from "../../kube/poll.js";
 import { factsOf, readClusterObjects } from "../facts/read.js";
+import { migrationOf } from "../move/lease.js";
 import type { Facts } from "../rollout/facts.js";
 import { abandonedBy, type PreflightVerdict, runPreflightChecks } from "../rollout/preflight.js";
 import { waitOptions } from "./operation.js";
@@ -13,8 +14,11 @@ import { checkWorker } from "./worker-checks.js";
 /** State that was not refreshed since bootstrap does not record that the cluster became ready, so a brief outage proves nothing. */
 const outageMs = 15_000;
 
-/** "drain": the node is alive. "gone": it is dead or declared lost, so no drain. "unseen": declared lost while the API is unreachable. */
-export type Passed = "drain" | "gone" | "unseen" | "nothing to do";
+/**
+ * "drain": the node is alive. "gone": it is dead or declared lost, so no drain. "unseen": declared lost while the API is unreachable.
+ * "moved": a migration has taken it out of etcd, and only its pods are left.
+ */
+export type Passed = "drain" | "moved" | "gone" | "unseen" | "nothing to do";
 
 export async function awaitPreflight(removal: Removal): Promise<Outcome<Passed>> {
   const { client, node, plan, clock, signal } = removal;
@@ -46,7 +50,7 @@ export async function awaitPreflight(removal: Removal): Promise<Outcome<Passed>>
             return ok(done<Outcome<Passed>>(ok("nothing to do")));
           }
           if (!snapshot.ok) return ok(done<Outcome<Passed>>(ok(plan.machineGone ? "nothing to do" : "unseen")));
-          if (!verdict.drain) return ok(done<Outcome<Passed>>(ok("gone")));
+          if (!verdict.drain) return ok(done<Outcome<Passed>>(ok(hasMovedOut(removal, facts) ? "moved" : "gone")));
           if (node.role === "worker") {
             removal.shared.goingDown.add(node.nodeName);
             return ok(done<Outcome<Passed>>(ok("drain")));
@@ -75,6 +79,12 @@ export async function awaitPreflight(removal: Removal): Promise<Outcome<Passed>>
 function isOutage({ shared }: Removal, failure: Failure, lasted: boolean): boolean {
   if (failure.kind === "unreachable") return true;
   return isTransient(failure) && (lasted || shared.restoring || shared.tornDown);
+}
+
+/** Without a Ready worker its pods have nowhere to go, and their disruption budgets would block the drain. */
+function hasMovedOut({ node, lost }: Removal, { lease, nodes }: Facts): boolean {
+  if (lost || node.role !== "control-plane" || migrationOf(lease?.holder)?.finished !== true) return false;
+  return nodes[node.nodeName]?.ready === true && Object.values(nodes).some(({ pool, ready }) => ready && pool !== node.pool);
 }
 
 function runChecks(removal: Removal, facts: Facts): PreflightVerdict {

@@ -74,7 +74,7 @@ async function attempt(removal: Removal, retries = 0, soFar: NodeState = { kind:
 }
 
 /** Runs after the checks; a control plane node holds the lease by now. null: the quorum needs the node again, so roll back. */
-async function takeOutOfService(removal: Removal, passed: "drain" | "gone"): Promise<Outcome<readonly RemovalWarning[] | null>> {
+async function takeOutOfService(removal: Removal, passed: "drain" | "moved" | "gone"): Promise<Outcome<readonly RemovalWarning[] | null>> {
   const { client, node, plan, clock, signal, log } = removal;
   // Annotate first, even a dead node: without the annotation, an agent that finds its Node deleted registers it again.
   const begun = await client.patch(
@@ -83,7 +83,7 @@ async function takeOutOfService(removal: Removal, passed: "drain" | "gone"): Pro
     { signal },
   );
   if (!begun.ok && !isNotFound(begun.failure)) return begun;
-  if (passed === "drain") {
+  if (passed !== "gone") {
     const cordoned = await cordon(client, node.nodeName, true, signal);
     if (!cordoned.ok) return cordoned;
     const deadline = Math.min(removal.deadline, clock.now() + node.drainTimeoutMs);
@@ -109,7 +109,7 @@ async function takeOutOfService(removal: Removal, passed: "drain" | "gone"): Pro
 }
 
 /** The Node, the request and the lease are deleted only after the member has left etcd. */
-async function leaveCluster(removal: Removal, passed: "drain" | "gone"): Promise<Outcome<readonly RemovalWarning[]>> {
+async function leaveCluster(removal: Removal, passed: "drain" | "moved" | "gone"): Promise<Outcome<readonly RemovalWarning[]>> {
   const { client, node, signal, lost } = removal;
   const left = await leaveEtcd(removal, passed === "drain", lost);
   if (!left.ok) return left;

@@ -1,6 +1,7 @@
 // Preflight checks: decides whether a control plane node may be taken down now. Pure. Every verdict names its rule (G1 to G9).
 // "Down" always means that the node's etcd member is unreachable. Node readiness is not a safe measure: a half-drained machine
 // and one with a broken kubelet would both count as down already, and two healthy voters would be removed.
+import { migrationOf } from "../move/lease.js";
 import type { Facts, LeaseFacts } from "./facts.js";
 import { isAre, list, membersUnreachable, withVerb } from "./name-list.js";
 
@@ -153,12 +154,14 @@ export function heldByOther(facts: Facts, name: string): LeaseFacts | null {
 /** The holder of an abandoned lease: a run ended before releasing it, and the node has left both etcd and the cluster. */
 export function abandonedBy(facts: Facts): string | undefined {
   const { lease, etcd, nodes } = facts;
+  if (migrationOf(lease?.holder)?.finished === false) return undefined;
   return lease !== null && !(lease.holder in etcd || lease.holder in nodes) ? lease.holder : undefined;
 }
 
 /** A replacement machine releases the lease once it is serving, so a held lease means that the node is not back yet. */
 function checkOtherLease(lease: LeaseFacts, facts: Facts): PreflightVerdict {
   const { holder, drained, drain } = lease;
+  if (migrationOf(holder)) return wait("G6", "lease-held", "the control plane is migrating");
   const { ageSec } = drain ?? lease;
   const node = facts.nodes[holder];
   // Only the agent tells the drained machine from its replacement, which has the same name and the same etcd member.

@@ -1,6 +1,7 @@
 // Lists the problems in a status report, each with its cause. Pure.
 
 import { bootGeneration } from "../../../constructs/spec/boot-generation.js";
+import { describeTarget, migrationOf } from "../move/lease.js";
 import type { NodeFacts } from "../rollout/facts.js";
 import { snapshotConcerns } from "../rollout/snapshots.js";
 import { mixedVersions } from "../rollout/versions.js";
@@ -152,6 +153,12 @@ function ofMissing({ nodes }: Found, { memberships }: ClusterState): readonly Pr
 
 function ofLease({ lease }: Found): readonly Problem[] {
   if (lease === null) return [];
+  const migration = migrationOf(lease.holder);
+  if (migration?.finished)
+    return [
+      note(`The control plane has migrated to ${describeTarget(migration)}. Remove control_plane.move and apply to delete the old one.`),
+    ];
+  if (migration) return [note(`The control plane has been migrating to ${describeTarget(migration)} for ${span(lease.age_sec * 1000)}.`)];
   const text = `Replacement or removal of ${lease.holder} has been in progress for ${span(lease.age_sec * 1000)}${lease.drained ? " (node drained)" : ""}`;
   return [lease.age_sec > longLeaseSec ? problem(`${text}. An apply was interrupted; apply again.`) : note(`${text}.`)];
 }

@@ -9,6 +9,7 @@ import { readFacts } from "../../cluster/facts/read.js";
 import { whileDelivering } from "../../cluster/membership/boot-delivery.js";
 import type { PendingNode } from "../../cluster/membership/member.js";
 import { describeMissing } from "../../cluster/membership/readiness.js";
+import { migrationOf } from "../../cluster/move/lease.js";
 import { describeFailure, type Failure, type Outcome } from "../../kube/outcome.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type {
@@ -37,6 +38,7 @@ import { tearDown } from "./destroy.js";
 import { healthWarnings } from "./health.js";
 import { otherCasRefusal } from "./identity.js";
 import { oldProviderIdWarnings } from "./integration-checks.js";
+import { isMigrating, migrationRefusals, seenMigration } from "./migration.js";
 import { integrationOf } from "./parts/cloud-integration.js";
 import { isOn, planParts } from "./parts/evaluate.js";
 import { systemParts } from "./parts/registry.js";
@@ -84,7 +86,12 @@ export const honestBarrier: Resource = {
         private: { ...seen, how: "leave" },
         diagnostics: prior ? await plannedTenantsRefusal(managementOf(prior), context) : [],
       };
-    const lost = [...otherCasRefusal(prior, proposed), ...otherPlaceRefusal(prior, proposed), ...movedWorkerRefusals(prior, proposed)];
+    const lost = [
+      ...otherCasRefusal(prior, proposed),
+      ...otherPlaceRefusal(prior, proposed),
+      ...migrationRefusals(prior, proposed, seen),
+      ...movedWorkerRefusals(prior, proposed),
+    ];
     if (lost.length > 0) return { planned: prior, diagnostics: lost };
     const kubernetes = text(proposed.version);
     const versions = seenVersions(seen);
@@ -146,7 +153,11 @@ export const honestBarrier: Resource = {
           ...healthWarnings(input.cluster, nodes),
           ...(integration ? oldProviderIdWarnings(input.cluster, integration.cloud, nodes) : []),
         ];
-    return { state: { ...state, complete: complete && !tornDown }, private: { ...versions }, diagnostics };
+    return {
+      state: { ...state, complete: complete && !tornDown },
+      private: { ...versions, ...seenMigration(facts.value.lease?.holder) },
+      diagnostics,
+    };
   },
 
   async delete({ prior, private: marks }: DeleteRequest, context): Promise<StateResponse> {
@@ -222,6 +233,11 @@ async function install(
   marks.pendingPools.clear();
 
   const facts = await readFacts(client, context.signal);
+  // honest_move did not clean up: it never reached the state, or a snapshot from the time of a migration was restored.
+  if (facts.ok && migrationOf(facts.value.lease?.holder) && !isMigrating(planned)) {
+    const withdrawn = await (await import("../../cluster/move/request.js")).withdrawFromNodes(client, { signal: context.signal });
+    if (!withdrawn.ok) return fail(notReadyError(input, withdrawn.failure, true));
+  }
   const versions = facts.ok ? versionsIn(facts.value.nodes, controlPlaneOf(input)) : seenVersions(seen);
   const state: ObjectValue = {
     ...planned,

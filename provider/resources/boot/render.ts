@@ -35,8 +35,7 @@ export function render(value: ObjectValue, late: ObjectValue, born: boolean, res
     {
       ...staticInputs(value),
       late: { ...(late as unknown as LateInputs), members: textMap(late.members) },
-      born,
-      restore,
+      ...(value.joins === true ? { born: true, restore: null, joins: true } : { born, restore }),
       repairs: typeof value.repairs === "number" ? value.repairs : 0,
       networkCidr: text(value.network_cidr),
       detectionSeconds: typeof value.balancer_detection_seconds === "number" ? value.balancer_detection_seconds : null,

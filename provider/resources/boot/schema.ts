@@ -175,6 +175,12 @@ export const bootSchema: Schema = {
       optional: true,
       description: "The `born` attribute of `honest_pki`. Once it is true, new machines cannot bootstrap a cluster.",
     },
+    joins: {
+      type: "bool",
+      optional: true,
+      description:
+        "Whether a new control plane machine joins a hosted control plane that `honest_move` migrates to it. It then neither bootstraps nor restores. Default: false. Updated in place.",
+    },
     retired: {
       type: "number",
       optional: true,

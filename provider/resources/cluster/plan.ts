@@ -3,8 +3,8 @@
 import { cloudOf } from "../../../constructs/spec/defaults.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import { clusterInputs } from "../../managed/attributes.js";
-import { evaluateCluster } from "../../managed/evaluate.js";
 import { hasUnknownInput, parseSpec, plainInputs, problemDiagnostics } from "../../managed/input.js";
+import { evaluatePhases } from "../../managed/migration.js";
 import { empty, storedInventoryOf } from "../../managed/state/checkpoint.js";
 import { parseStoredSpec } from "../../managed/stored-spec.js";
 import { describeReasons } from "../../managed/wait-reason.js";
@@ -71,7 +71,7 @@ export async function planCluster({ prior, proposed }: PlanRequest, context: Con
   if (fixed.length > 0) return refuse(problemDiagnostics(fixed));
 
   const wanted = {
-    ...evaluateCluster(parsed.spec),
+    ...evaluatePhases(parsed.spec),
     outside: () => undefined,
     known: true,
     key: parsed.spec.name,

@@ -1,8 +1,8 @@
 // honest_cluster: a whole cluster as one Terraform resource.
 
 import { clusterInputs } from "../../managed/attributes.js";
-import { evaluateCluster } from "../../managed/evaluate.js";
 import { parseSpec, plainInputs, problemDiagnostics, riskWarnings } from "../../managed/input.js";
+import { evaluatePhases } from "../../managed/migration.js";
 import { clusterType } from "../../managed/resource-types.js";
 import { placeOf } from "../../managed/state/paths.js";
 import { parseStoredSpec } from "../../managed/stored-spec.js";
@@ -40,7 +40,7 @@ const unguarded = (makers: VendorFactory): Resource =>
         const input = plainInputs(clusterInputs, planned);
         const { spec, problems } = parseSpec(input);
         if (!spec) return problemDiagnostics(problems);
-        const evaluated = evaluateCluster(spec);
+        const evaluated = evaluatePhases(spec);
         return {
           wanted: { ...evaluated, outside: () => undefined, known: true, key: spec.name },
           computed: (writer) => clusterValues(evaluated, input, appliedValues(writer)),

@@ -1,10 +1,10 @@
 // What an operation of a managed resource works on: the desired objects, or a resource in the state.
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import type { Evaluated } from "../../managed/evaluate.js";
+import type { Phased } from "../../managed/migration.js";
 import type { LookUp } from "../../managed/resolve.js";
 import type { Owner } from "../../managed/state/paths.js";
 
-export interface Desired extends Evaluated {
+export interface Desired extends Phased {
   /** Identifies the resource in file names and messages: "prod", "prod-workers". */
   readonly key: string;
   /** Resolves a node group's references to its cluster. */

@@ -6,6 +6,7 @@ import { Account } from "../../managed/account.js";
 import type { Action } from "../../managed/change.js";
 import { blocksOf, deposedSuffix, forecast } from "../../managed/forecast.js";
 import { type Inventory, InventoryWriter } from "../../managed/instance.js";
+import { bothPhasesSteps, firstPhase } from "../../managed/migration.js";
 import { type Plan, planAll } from "../../managed/plan.js";
 import { planAhead } from "../../managed/plan-ahead.js";
 import { pendingOf, type Reconciled, reasonsOf, reconcile } from "../../managed/reconcile.js";
@@ -56,13 +57,15 @@ export interface WorkPlan {
 const rows = (changes: Plan["changes"]): Value => blocksOf(changes).map((block) => ({ ...block }));
 
 export async function planWork(wanted: Desired, stored: StoredInventory, context: Context, makers: VendorFactory): Promise<WorkPlan> {
-  const { resources, outside, members, known, given = new Set() } = wanted;
+  const { outside, members, known, given = new Set() } = wanted;
   const inventory = stored.objects;
+  const first = firstPhase(wanted, inventory);
+  const { resources } = first ?? wanted;
   const retained = deferredDeletes(resources, inventory, given);
   const input = { resources, inventory, outside, retained, vendorOf: makers(context, wanted.spec, new Account(stored.account)) };
   const now = await planAll(input);
   const noted = findInventory(stored, checkpointFolderOf(wanted.spec, wanted.key)).stored.objects;
-  const extra = await untrackedAtPlan(wanted, { ...input, inventory: noted }, now, context);
+  const extra = await untrackedAtPlan({ ...wanted, ...first }, { ...input, inventory: noted }, now, context);
   const fresh = Object.keys(inventory).length === 0;
   const all = fresh ? now : await forecast(input);
   // IDs that are unknown until apply may or may not change.
@@ -73,8 +76,8 @@ export async function planWork(wanted: Desired, stored: StoredInventory, context
   return {
     ...{ now, last: all, moves },
     outcome: {
-      blocks: certain ? rows(all.changes) : unknown,
-      steps: certain ? stepsOf({ changes: all.changes, members }) : unknown,
+      blocks: certain && !first ? rows(all.changes) : unknown,
+      steps: first ? [...bothPhasesSteps(first)] : certain ? stepsOf({ changes: all.changes, members }) : unknown,
       ...{ pending: unknown, status: unknown, versions: unknown, inventory: unknown },
     },
     diagnostics: deduplicate([...shown, ...extra, ...deferredDeletesWarning(wanted.spec.name, retained)]),
@@ -114,14 +117,20 @@ export async function applyWork(wanted: Desired, options: WorkOptions): Promise<
   const retained = deferredDeletes(wanted.resources, stored.objects, givenToGroups(prior));
   const log = (message: string): void => context.log("info", message, { cluster: wanted.spec.name });
   const events = eventWriter(() => apiOf(writer, context), log, context.clock);
-  const result = await withTimeLimit(timeoutMs, checkpoint.signal, (signal) =>
+  const run = ({ resources }: Pick<Desired, "resources">, signal: AbortSignal): Promise<Reconciled> =>
     reconcile({
-      ...{ resources: wanted.resources, writer, outside: wanted.outside, retained, signal, clock: context.clock, tracksCluster },
+      ...{ resources, writer, outside: wanted.outside, retained, signal, clock: context.clock, tracksCluster },
       vendorsOf: () => makers(roundContext({ ...context, signal }), wanted.spec, account),
       log,
       onStep: (step) => events.add(eventOf(step, wanted.members, writer, context.clock.now())),
-    }).catch((cause: unknown) => crashResult(cause, context)),
-  );
+    }).catch((cause: unknown) => crashResult(cause, context));
+  const first = firstPhase(wanted, stored.objects);
+  const result = await withTimeLimit(timeoutMs, checkpoint.signal, async (signal) => {
+    const moved = first && (await run(first, signal));
+    if (moved?.diagnostics.some((d) => d.severity === "error")) return moved;
+    const last = await run(wanted, signal);
+    return moved ? { ...last, did: new Map([...moved.did, ...last.did]) } : last;
+  });
   const reconciled = { ...result, diagnostics: [...result.diagnostics, ...checkpoint.diagnostics()] };
   for (const event of waitingEvents(reconciled.pending, reconciled.reasons, wanted.members, context.clock.now())) events.add(event);
   await events.end();

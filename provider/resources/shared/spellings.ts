@@ -120,6 +120,7 @@ const trees: Readonly<Record<string, Tree>> = {
     audit_target: { s3: { endpoint: baseUrl } },
     window: { days: { "*": choice(days) }, timezone: timeZone },
   },
+  honest_move: { version: kubernetesVersion, access, timeouts },
   honest_hosted_slot: { version: kubernetesVersion, size: choice(["small", "medium", "large"]), access, timeouts },
   honest_local_network: { cidr: trimmed, timeouts },
   honest_local_api: { published_address: trimmed, docker_socket: trimmed, timeouts },

@@ -1,0 +1,143 @@
+// honest_move. It depends on both places, so Terraform deletes neither before this resource has let go.
+import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
+import { agentObject } from "../../cluster/core/agent.js";
+import { readFacts } from "../../cluster/facts/read.js";
+import { describeTarget, migrationOf } from "../../cluster/move/lease.js";
+import { shardsOf } from "../../cluster/move/places.js";
+import { describeFailure } from "../../kube/outcome.js";
+import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
+import type { ApplyRequest, Context, DeleteRequest, Resource, StateResponse } from "../../terraform/framework/resource.js";
+import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
+import { accessFrom } from "../shared/access.js";
+import { packedAgent } from "../shared/agent.js";
+import { badTimeouts, text, timeoutMs } from "../shared/decode.js";
+import { badTimeout, capital } from "../shared/messages.js";
+import { isLost, isSnapshotSkipped, lostVariable, noSnapshotVariable } from "../shared/overrides.js";
+import { clusterRunState, operationOptions } from "../shared/session.js";
+import { migrationFrom, moveSchema, moveTimeouts, sideOf, stepsIn } from "./schema.js";
+
+const kinds = { from: ["dedicated", "hosted", "adopted"], to: ["dedicated", "hosted"] } as const;
+const needs: Readonly<Record<string, readonly string[]>> = {
+  dedicated: ["addresses"],
+  hosted: ["shard", "replicas", "port_set", "access"],
+};
+
+const invalid = (path: readonly string[], detail: string): Diagnostic =>
+  error("invalid-value", `Invalid value for ${path.join(".")}`, detail, path);
+
+function sideProblems(config: ObjectValue, name: "from" | "to"): readonly Diagnostic[] {
+  const side = sideOf(config, name);
+  const kind = text(side.kind);
+  if (kind === null) return [];
+  if (!kinds[name].some((one) => one === kind))
+    return [invalid([name, "kind"], `${name}.kind is ${JSON.stringify(kind)}. Allowed: ${kinds[name].join(", ")}.`)];
+  if (typeof side.replicas === "number" && ![1, 3, 5].includes(side.replicas))
+    return [invalid([name, "replicas"], `${name}.replicas is ${side.replicas}. Allowed: 1, 3, 5.`)];
+  const missing = (needs[kind] ?? []).filter((field) => (side[field] ?? null) === null);
+  return missing.map((field) => invalid([name, field], `${name}.${field} is required if ${name}.kind is "${kind}".`));
+}
+
+function pairProblems(config: ObjectValue): readonly Diagnostic[] {
+  const [from, to] = [sideOf(config, "from"), sideOf(config, "to")];
+  if (to.kind === "dedicated" && text(from.kind) !== null && from.kind !== "hosted")
+    return [invalid(["to", "kind"], "One of the two places must be hosted. To replace machines, change their settings instead.")];
+  const same = ["shard", "port_set"].filter((field) => from[field] === to[field] && (to[field] ?? null) !== null && !isUnknown(to[field]));
+  return same.map((field) =>
+    invalid(["to", field], `from.${field} and to.${field} are both ${JSON.stringify(to[field])}. They must differ.`),
+  );
+}
+
+const endOf = (value: ObjectValue): string => (value.hold === true ? "held" : "done");
+
+/** What the agents act on. Credentials, versions and timeouts change without another migration. */
+function requestOf(value: ObjectValue): string {
+  const [from, to] = (["from", "to"] as const).map((side) => ({ ...sideOf(value, side), access: null }));
+  return canonicalJson([from, to, value.hold]);
+}
+
+const waysOut =
+  "Apply again with control_plane.move to finish it, or exchange the two places to reverse it (docs/guides/move-control-plane.md).";
+
+async function run({ prior, planned }: ApplyRequest, context: Context, verb: "create" | "update"): Promise<StateResponse> {
+  const cluster = String(planned.cluster);
+  const state = { ...planned, id: cluster, steps: stepsIn(planned), state: endOf(planned) };
+  if (prior && prior.state === state.state && requestOf(prior) === requestOf(planned)) return { state };
+  const { migrate } = await import("../../cluster/move/run.js");
+  const result = await migrate(migrationFrom(planned, context), {
+    ...operationOptions(context, timeoutMs(planned, verb, moveTimeouts[verb]), { cluster }),
+    agent: agentObject(await packedAgent(context)),
+    skipSnapshot: isSnapshotSkipped(cluster),
+  });
+  if (result.ok) return { state };
+  const why = capital(describeFailure(result.failure));
+  if (result.started) {
+    const detail = `${why}. Both places are kept, and the agents continue on their own. ${waysOut}`;
+    return {
+      state: { ...state, state: "moving" },
+      diagnostics: [error("move-unfinished", `Cluster ${cluster} is still migrating`, detail)],
+    };
+  }
+  const detail = `${why}. etcd's members were not changed. Fix the cause and apply again, or set control_plane back. To migrate without a snapshot, set ${noSnapshotVariable}=${cluster} for one run.`;
+  return { state: prior, diagnostics: [error("move-refused", `Cannot start the migration of cluster ${cluster}`, detail)] };
+}
+
+/** The last gate before a place is deleted. honest_barrier refuses the same at plan time, if it can read the cluster. */
+async function letGo({ prior, private: marks }: DeleteRequest, context: Context): Promise<StateResponse> {
+  // The resource is tainted. The next Create continues the migration.
+  if (marks.how !== "leave") return { state: null };
+  const migration = migrationFrom(prior, context);
+  const { cluster, client } = migration;
+  const [call, shared] = [{ signal: context.signal }, clusterRunState(context, accessFrom(prior))];
+  const facts = await readFacts(client, context.signal);
+  const lease = facts.ok ? migrationOf(facts.value.lease?.holder) : null;
+  const unfinished = facts.ok ? lease?.finished === false : prior.state !== "done";
+  // An adopted cluster is not this configuration's to destroy, and would lose its quorum with the hosted members.
+  const destroyed = (shared.tornDown || (facts.ok && facts.value.tornDown)) && migration.from.kind !== "adopted";
+  if (unfinished && !destroyed && !shared.restoring && !isLost(cluster)) {
+    const target = describeTarget(lease ?? { shard: text(sideOf(prior, "to").shard) });
+    const detail = `Its control plane is migrating to ${target}, and both places may hold etcd's votes. Nothing was deleted. ${waysOut} To delete it all the same, set ${lostVariable}=${cluster} for one run.`;
+    return { state: prior, diagnostics: [error("move-unfinished", `Cluster ${cluster} is still migrating`, detail)] };
+  }
+  const { withdrawFromNodes, withdrawFromShard } = await import("../../cluster/move/request.js");
+  const withdrawn = await Promise.all([
+    ...(facts.ok ? [withdrawFromNodes(client, call)] : []),
+    ...shardsOf(migration).map((place) => withdrawFromShard(cluster, place, call)),
+  ]);
+  const diagnostics = withdrawn.flatMap((outcome) =>
+    outcome.ok
+      ? []
+      : [
+          warning(
+            "move-request-left",
+            `A migration request of cluster ${cluster} was not deleted`,
+            `${capital(describeFailure(outcome.failure))}. It has no effect any more.`,
+          ),
+        ],
+  );
+  return { state: null, diagnostics };
+}
+
+export const honestMove: Resource = {
+  name: "honest_move",
+  schema: moveSchema,
+
+  validate: async ({ config }) => [
+    ...sideProblems(config, "from"),
+    ...sideProblems(config, "to"),
+    ...pairProblems(config),
+    ...badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
+  ],
+
+  async plan({ proposed, private: seen }) {
+    if (proposed === null) return { planned: null, private: { ...seen, how: "leave" } };
+    const state = isUnknown(proposed.hold) ? proposed.hold : endOf(proposed);
+    return { planned: { ...proposed, id: proposed.cluster ?? null, steps: stepsIn(proposed), state } };
+  },
+
+  create: (request, context) => run(request, context, "create"),
+  update: (request, context) => run(request, context, "update"),
+  read: async ({ state }) => ({ state }),
+  delete: letGo,
+
+  importRefused: "Apply the configuration instead: honest_move finds a migration that is under way and waits for its end.",
+};
