@@ -19,6 +19,7 @@ import { type Command, type FlagValues, first, has, type Io } from "./command.js
 import { hostOf } from "./demo/host.js";
 import { shortages } from "./demo/space.js";
 import { diagnosisText } from "./diagnosis/render.js";
+import { examineShard } from "./doctor-shard.js";
 import { pullState } from "./state.js";
 
 export interface Finding {
@@ -157,15 +158,22 @@ export const doctor: Command = {
   flags: [
     { name: "stack", value: "FOLDER", help: "Folder of the stack. Default: this folder, or the only stack below its cdktf.out." },
     { name: "cluster", value: "NAME", help: "The cluster to use, if the stack has several." },
+    {
+      name: "shard",
+      value: "NAME",
+      help: "Check that the management cluster of this shard of the stack has what hosted control planes need.",
+    },
     { name: "computer", help: "Check this computer, even in a stack's folder." },
     { name: "json", help: "Print one JSON object." },
   ],
   async run(flags, io) {
     const named = first(flags, "stack");
-    const asked = named !== undefined || has(flags, "cluster");
+    const asked = named !== undefined || has(flags, "cluster") || has(flags, "shard");
     if (has(flags, "computer") && asked)
       throw new UserError("--computer cannot be combined with --stack or --cluster. Use it alone to check this computer.");
     const here = resolve(io.cwd, named ?? ".");
+    const shard = first(flags, "shard");
+    if (shard !== undefined) return examineShard(await pullState(stackFolder(here), io.env), shard, has(flags, "json"), io);
     const wanted = asked || (!has(flags, "computer") && containsStack(here));
     const found = wanted ? await stackOf(here, flags, io, asked) : undefined;
     return found ? cluster(found, has(flags, "json"), io) : computer(io, has(flags, "json"));

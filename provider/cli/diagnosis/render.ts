@@ -6,6 +6,8 @@ const titles: Readonly<Record<Finding["cause"], string>> = {
   clock: "clock",
   disk: "disk",
   certificate: "certificate",
+  management: "management cluster",
+  "hosted-member": "hosted member",
   "no-quorum": "no quorum",
   mirror: "mirror",
   cni: "pod network (CNI)",

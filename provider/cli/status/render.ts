@@ -66,6 +66,10 @@ export function statusText(report: StatusReport): string {
     table(
       ["", ""],
       [
+        ...(report.hosted ?? []).map(({ shard, namespace, moving }) => [
+          "hosted in",
+          `shard ${shard}, namespace ${namespace}${moving ? ", migrating" : ""}`,
+        ]),
         ...rows(report),
         ...(isChartCni(report.cni) ? [["pod network", report.cni]] : []),
         ...(report.oidc_issuer ? [["token issuer", report.oidc_issuer]] : []),

@@ -7,6 +7,7 @@ import { ofBudgets } from "./budgets.js";
 import { ofCloudControllers } from "./cloud-controllers.js";
 import { type Cause, causes, type Evidence, type Finding } from "./evidence.js";
 import { ofGpus } from "./gpus.js";
+import { ofHosted } from "./hosted.js";
 import { ofIntegration } from "./integration.js";
 import { ofIssuer } from "./issuer.js";
 import { consoleAdvice, ofMachines, retryAdvice } from "./machines.js";
@@ -20,6 +21,7 @@ const sureness = ["certain", "likely", "possible"] as const;
 export function diagnose(evidence: Evidence): readonly Finding[] {
   const found = [
     ofReach,
+    ofHosted,
     ofMachines,
     ofNodes,
     ofPods,

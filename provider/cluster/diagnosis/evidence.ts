@@ -6,6 +6,7 @@ import type { Failure } from "../../kube/outcome.js";
 import type { VoterState } from "../rollout/facts.js";
 import type { AddonReport } from "../status/addons.js";
 import type { AutoscalingReport } from "../status/autoscaling.js";
+import type { HostedReport } from "../status/hosted.js";
 import type { CloudStatus } from "../status/integration.js";
 import type { IssuerEvidence } from "./read-issuer.js";
 
@@ -39,6 +40,13 @@ export interface MachineEvidence {
   readonly distress: Readonly<Record<string, string>> | null;
 }
 
+export interface HostedEvidence extends HostedReport {
+  /** The pods of the namespace, or why the management cluster could not be read. */
+  readonly pods: readonly KubeObject[] | string;
+  /** The members' reports, in the shape of Nodes. */
+  readonly reports: readonly KubeObject[];
+}
+
 export interface Evidence {
   readonly cluster: string;
   readonly endpoint: string;
@@ -64,6 +72,8 @@ export interface Evidence {
   /** The names of the nodes in the Terraform state. */
   readonly memberships: readonly string[];
   readonly controlPlanes: readonly string[];
+  /** @default the control plane is dedicated */
+  readonly hosted?: readonly HostedEvidence[];
   /** Node names begin with the names of these machines. */
   readonly workers: readonly string[];
   readonly cni: Cni;
@@ -84,6 +94,8 @@ export const causes = [
   "clock",
   "disk",
   "certificate",
+  "management",
+  "hosted-member",
   "no-quorum",
   "mirror",
   "cni",

@@ -17,6 +17,7 @@ import { clusterState } from "../status/from-state.js";
 import { readCloudStatus } from "../status/integration.js";
 import type { Evidence } from "./evidence.js";
 import { probeEndpoint } from "./handshake.js";
+import { readHosted } from "./hosted.js";
 import { type LocalEvidence, localMachines } from "./local.js";
 import { readIssuer } from "./read-issuer.js";
 
@@ -37,7 +38,8 @@ export async function gather(
     const seen: Promise<LocalEvidence> = isLocal(state)
       ? localMachines(access.cluster, controlPlanes, engineHost(env), signal)
       : Promise.resolve({ machines: null, balancer: null });
-    const [autoscaling, addons, issuer, reach, kubernetes, machines] = await Promise.all([
+    const [hosted, autoscaling, addons, issuer, reach, kubernetes, machines] = await Promise.all([
+      readHosted(state, access.cluster, signal),
       readAutoscaling(client, signal),
       readAddonReports(client, state, access.cluster, signal),
       readIssuer(known.issuer ?? null, env, signal),
@@ -59,6 +61,7 @@ export async function gather(
       ...cloud,
       memberships: known.memberships.map((m) => m.nodeName),
       controlPlanes,
+      ...(hosted.length > 0 ? { hosted } : {}),
       workers: known.machines.filter((m) => m.role === "worker").map((m) => m.name),
       ...settings(state, access.cluster),
       authorities: Object.fromEntries(

@@ -5,7 +5,9 @@ import { bootReasons, expiredCertificates, expiredDeadline, memberCount } from "
 const fullPercent = 97;
 
 /** Undefined unless the machines show that etcd has lost quorum. */
-export function lackOfQuorum({ machines, controlPlanes }: Evidence): Finding | undefined {
+export function lackOfQuorum({ machines, controlPlanes, hosted }: Evidence): Finding | undefined {
+  // Some or all voters are then no machines.
+  if (hosted) return undefined;
   const members = (machines ?? []).filter((m) => m.role === "control-plane");
   const total = Math.max(controlPlanes.length, members.length);
   const quorum = Math.floor(total / 2) + 1;

@@ -30,7 +30,7 @@ export function ofNodes(evidence: Evidence): readonly Finding[] {
   ];
 }
 
-function ofMembers({ etcd }: Evidence): readonly Finding[] {
+function ofMembers({ etcd, hosted }: Evidence): readonly Finding[] {
   const all = Object.entries(etcd).filter(([, state]) => state !== "learner");
   const dead = all.filter(([, state]) => state === "dead").map(([name]) => name);
   if (dead.length === 0) return [];
@@ -47,7 +47,11 @@ function ofMembers({ etcd }: Evidence): readonly Finding[] {
             ? "etcd is one member away from losing its quorum."
             : "An etcd member is not responding.",
       evidence: [`${responding} of ${all.length} members respond; unreachable: ${dead.join(", ")}`],
-      fix: ["Run terraform apply to repair stopped or missing machines. On a running machine, check journalctl -u honest-etcd."],
+      fix: [
+        hosted
+          ? "In the management cluster, read the logs of the member's containers agent and etcd."
+          : "Run terraform apply to repair stopped or missing machines. On a running machine, check journalctl -u honest-etcd.",
+      ],
     },
   ];
 }

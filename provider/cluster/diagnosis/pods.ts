@@ -1,5 +1,6 @@
 // Findings from pods and their controllers: images, the mirror, the pod network and cluster DNS. Pure.
 import type { KubeObject } from "../../kube/object.js";
+import { isMemberNode } from "../hosted/reports.js";
 import { type Evidence, type Finding, networkFix, reinstallAdvice } from "./evidence.js";
 
 interface Waiting {
@@ -45,6 +46,8 @@ const at = (event: Event): number => Date.parse(event.lastTimestamp ?? event.eve
 
 export function ofPods(evidence: Evidence): readonly Finding[] {
   if (evidence.refused !== null) return [];
+  // A hosted cluster without workers runs no pods, by design.
+  if (evidence.hosted && evidence.workers.length === 0 && evidence.nodes.every(isMemberNode)) return [];
   const images = ofImages(evidence);
   const network = ofNetwork(evidence, images.length > 0);
   const blocked = evidence.nodes.length > 0 && (network.length > 0 || evidence.nodes.every(withoutNetwork));

@@ -61,6 +61,8 @@ function ofUnreachable(evidence: Evidence, { code, words }: Extract<Reach, { kin
 }
 
 function ofClosed(evidence: Evidence, words: string): readonly Finding[] {
+  // The pods of a hosted control plane say more (hosted.ts).
+  if (evidence.hosted) return [];
   const { endpoint, controlPlanes, machines } = evidence;
   const seen = `${endpoint} accepts the connection and closes it before the TLS handshake: ${words}`;
   const known = lackOfQuorum(evidence);
@@ -180,7 +182,7 @@ function ofResponse(evidence: Evidence, { status, body, problem }: Tls, explaine
           },
         ];
   const failing = [...body.matchAll(/^\[-\](\S+)/gm)].map((match) => match[1] ?? "");
-  if (failing.some((check) => check.startsWith("etcd"))) {
+  if (!evidence.hosted && failing.some((check) => check.startsWith("etcd"))) {
     const known = lackOfQuorum(evidence);
     const seen = `the API server's /readyz: ${failing.join(", ")} failed`;
     if (known) return [{ ...known, evidence: [...known.evidence, seen] }];

@@ -30,7 +30,8 @@ function kubeletProblem(node: string, error: string): Problem {
     return {
       code: "kubelet-unreachable",
       ...seen,
-      cause: "A firewall blocks TCP port 10250 from the control plane nodes to this node, or the node reports the wrong address.",
+      cause:
+        "A firewall blocks TCP port 10250 from the control plane nodes to this node, or the node reports the wrong address. With a hosted control plane, its konnectivity agent is not connected.",
       next_step: "Allow TCP 10250 from the control plane nodes (docs/clouds/firewall.md) and check kubectl get nodes -o wide.",
     };
   return {

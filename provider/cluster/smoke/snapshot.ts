@@ -6,6 +6,7 @@ import { askForSnapshot, requestsKey, snapshotRequest, withdrawSnapshotRequest }
 import { policyConfigMap } from "../core/policy.js";
 import { agentStatus, controlPlaneLabel, isFresh, moment, record, string } from "../facts/node-status.js";
 import { snapshotsReport } from "../facts/snapshots-report.js";
+import { readMemberNodes } from "../hosted/reports.js";
 import type { SnapshotsFacts } from "../rollout/facts.js";
 import { type Context, must, persist } from "./context.js";
 import { excerpt, failure, type Problem, passed, skipped, type Verdict } from "./result.js";
@@ -92,6 +93,25 @@ async function awaitUpload(context: Context, node: string, at: string): Promise<
   }
 }
 
+/** Hosted members take no requests from their cluster, so their last upload is judged. null if the control plane is dedicated. */
+async function ofHostedMembers(context: Context): Promise<Verdict | null> {
+  const members = await must(context, (call) => readMemberNodes(context.client, call));
+  if (members.length === 0) return null;
+  const reports = members.map((member) => ({ node: member.metadata.name, report: snapshotsReport(member) }));
+  const failing = reports.find(({ report }) => report?.failed.upload !== undefined);
+  if (failing) {
+    const next_step = "Check the backup target, and that the shard's egress_cidrs include it (docs/guides/hosted.md).";
+    return failure([{ ...uploadProblem(failing.node, failing.report?.failed.upload), next_step }]);
+  }
+  const newest = reports
+    .flatMap(({ report }) => report?.uploaded?.id ?? [])
+    .sort()
+    .at(-1);
+  return newest
+    ? passed(`snapshot ${excerpt(newest)} is at the backup target`)
+    : skipped("the hosted members have not uploaded a scheduled snapshot yet");
+}
+
 /** `at` identifies the request; pass it to `withdrawOwnRequest` afterwards. */
 export async function checkSnapshot(context: Context, at: string): Promise<Verdict> {
   const { client } = context;
@@ -99,7 +119,8 @@ export async function checkSnapshot(context: Context, at: string): Promise<Verdi
   if (!jsonIn(policy, "backup").target) return skipped("the cluster has no backup target, so its snapshots stay on the etcd disks");
   const agents = await readAgents(context);
   const [agent] = agents;
-  if (!agent) return failure([agentProblem([], "No agent of a control plane node reports on snapshots")]);
+  if (!agent)
+    return (await ofHostedMembers(context)) ?? failure([agentProblem([], "No agent of a control plane node reports on snapshots")]);
   // There is room for one request, and an upgrade may be waiting for the answer to it.
   const other = jsonIn(await must(context, (call) => client.get(requestsKey, call)), snapshotRequest);
   const isRecent = client.now() - (moment(other.at) ?? 0) < requestLifetimeMs;

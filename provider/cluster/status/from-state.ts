@@ -5,6 +5,7 @@ import type { State } from "../../terraform/runner/state.js";
 import { ownDesiredRevision } from "../rollout/roster.js";
 import { type Window, windowState } from "../rollout/window.js";
 import { storedCost } from "./cost.js";
+import { type HostedReport, hostedIn, pendingMembersIn } from "./hosted.js";
 import { type IssuerState, storedIssuer } from "./issuer.js";
 
 export interface WantedMachine {
@@ -32,6 +33,9 @@ export interface ClusterState {
   readonly releaseChannel?: string | null;
   readonly issuer?: IssuerState | null;
   readonly cost?: MonthlyCost | null;
+  /** @default the control plane is dedicated */
+  readonly hosted?: readonly HostedReport[];
+  readonly pendingMembers?: ReturnType<typeof pendingMembersIn>;
   readonly machines: readonly WantedMachine[];
   readonly memberships: readonly Membership[];
   readonly window: Window | null;
@@ -61,7 +65,10 @@ export function clusterState(state: State, cluster: string): ClusterState {
   const boots = of("honest_boot").filter(({ value }) => values(value.spec).cluster === cluster);
   const [barrier] = of("honest_barrier").filter(({ value }) => value.cluster === cluster);
   const [pki] = of("honest_pki").filter(({ value }) => value.cluster === cluster);
+  const hosted = hostedIn(state, cluster).map(({ report }) => report);
+  const planes = of("honest_hosted_control_plane").filter(({ value }) => value.cluster === cluster);
   return {
+    ...(hosted.length > 0 ? { hosted, pendingMembers: pendingMembersIn(state, cluster) } : {}),
     version: text(barrier?.value.version) || null,
     releaseChannel: text(barrier?.value.release_channel) || null,
     issuer: storedIssuer(state, cluster),
@@ -72,7 +79,7 @@ export function clusterState(state: State, cluster: string): ClusterState {
       .filter(({ value }) => value.cluster === cluster)
       .map(({ value, tainted }) => membershipOf(value, tainted))
       .sort((a, b) => (a.nodeName < b.nodeName ? -1 : 1)),
-    window: boots.map(({ value }) => windowOf(value.window)).find((window) => window !== null) ?? null,
+    window: [...boots, ...planes].map(({ value }) => windowOf(value.window)).find((window) => window !== null) ?? null,
     authorities: Object.fromEntries(
       Object.entries(authorityNames).flatMap(([attribute, name]) => {
         const pem = text(pki?.value[attribute]);
@@ -80,6 +87,12 @@ export function clusterState(state: State, cluster: string): ClusterState {
       }),
     ),
   };
+}
+
+/** The configured etcd members. During a migration they are at both ends, so only those that vote are reported. */
+export function controlPlaneNames({ machines, hosted = [] }: ClusterState): readonly string[] {
+  if (hosted.some(({ moving }) => moving)) return [];
+  return [...machines.filter(({ role }) => role === "control-plane").map(({ name }) => name), ...hosted.flatMap(({ members }) => members)];
 }
 
 function machineOf(boot: Values): WantedMachine {

@@ -63,14 +63,15 @@ function ofLifecycle({ complete, torn_down }: Found): readonly Problem[] {
   return complete ? [] : [problem("Cluster creation has not finished. Run terraform apply.")];
 }
 
-function ofEtcd({ members, nodes }: Found, now: number): readonly Problem[] {
+function ofEtcd(found: Found, now: number): readonly Problem[] {
+  const { members } = found;
   const voters = members.filter(({ state }) => state !== "absent");
   if (voters.length === 0) return [problem("No control plane node has reported etcd health within the last minute.")];
   const answering = members.filter(({ state }) => state === "answers").length;
   const quorum = Math.floor(voters.length / 2) + 1;
   const edge = answering > 1 && answering === quorum && answering < voters.length;
   return [
-    ...members.flatMap((member) => ofMember(member, nodes, now)),
+    ...members.flatMap((member) => ofMember(member, found, now)),
     ...(edge
       ? [
           problem(
@@ -81,7 +82,8 @@ function ofEtcd({ members, nodes }: Found, now: number): readonly Problem[] {
   ];
 }
 
-function ofMember({ name, state, reported_at }: MemberReport, nodes: readonly NodeReport[], now: number): readonly Problem[] {
+function ofMember({ name, state, reported_at }: MemberReport, { nodes, hosted = [] }: Found, now: number): readonly Problem[] {
+  const isHosted = hosted.some(({ members }) => members.includes(name));
   const alive = nodes.some((node) => node.name === name && node.agent_fresh);
   switch (state) {
     case "answers":
@@ -89,10 +91,15 @@ function ofMember({ name, state, reported_at }: MemberReport, nodes: readonly No
     case "learner":
       return [problem(`etcd member ${name} is a learner: it has joined but cannot vote yet.`)];
     case "absent":
-      return [problem(`${name} is not an etcd member.${alive ? " Its machine is running and should join automatically." : ""}`)];
+      return [
+        problem(
+          `${name} is not an etcd member.${alive ? ` Its ${isHosted ? "pod" : "machine"} is running and should join automatically.` : ""}`,
+        ),
+      ];
     case "disputed":
       return [problem(`Nodes disagree about etcd member ${name}: the latest report says that it is unreachable. Check again in a minute.`)];
     case "dead":
+      if (isHosted) return [problem(`etcd member ${name} is not responding. Run honest-paas doctor to check its pod.`)];
       return [
         problem(
           alive

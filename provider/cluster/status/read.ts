@@ -8,7 +8,7 @@ import { clientOf } from "../access/client.js";
 import { factsOf, readClusterObjects } from "../facts/read.js";
 import { readAddonReports } from "./addons.js";
 import { readAutoscaling } from "./autoscaling.js";
-import { clusterState } from "./from-state.js";
+import { clusterState, controlPlaneNames } from "./from-state.js";
 import { noCloudStatus, readCloudStatus } from "./integration.js";
 import { reportOf } from "./report.js";
 import { readVersions } from "./running.js";
@@ -25,7 +25,7 @@ export async function readStatus(
   const known = clusterState(state, access.cluster);
   const client = clientOf(access);
   try {
-    const members = known.machines.filter((machine) => machine.role === "control-plane").length;
+    const members = Math.max(1, controlPlaneNames(known).length);
     const [autoscaling, addons, snapshot, served, running] = await Promise.all([
       readAutoscaling(client, signal),
       readAddonReports(client, state, access.cluster, signal),

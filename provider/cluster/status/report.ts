@@ -6,13 +6,14 @@ import { markerFrom } from "../../kube/marker.js";
 import type { KubeObject } from "../../kube/object.js";
 import { agentStatus, isControlPlane, isFresh, readiness } from "../facts/node-status.js";
 import { type ClusterObjects, factsOf, freshReports } from "../facts/read.js";
+import { isMemberNode } from "../hosted/reports.js";
 import type { AddonReport } from "./addons.js";
 import { healthReports, nearestExpiry } from "./agent-reports.js";
 import { apiServerStatuses } from "./api-servers.js";
 import type { AutoscalingReport } from "./autoscaling.js";
 import { availabilityReports } from "./availability.js";
 import { type Time, timeOf } from "./format.js";
-import { type ClusterState, type WantedMachine, windowReport } from "./from-state.js";
+import { type ClusterState, controlPlaneNames, windowReport } from "./from-state.js";
 import { gpuReports } from "./gpus.js";
 import { type CloudStatus, noCloudStatus } from "./integration.js";
 import { findProblems } from "./problems.js";
@@ -63,7 +64,11 @@ export function reportOf(read: StatusInput): StatusReport {
     members: unread ? [] : memberReports(snapshot, state),
     nodes,
     lease: lease && { holder: lease.holder, drained: lease.drained, age_sec: lease.ageSec },
-    pending: state.machines.filter((m) => m.pending).map(({ name, pool, wanted }) => ({ name, pool, release: wanted })),
+    pending: [
+      ...(state.pendingMembers ?? []),
+      ...state.machines.filter((m) => m.pending).map(({ name, pool, wanted }) => ({ name, pool, release: wanted })),
+    ],
+    ...(state.hosted ? { hosted: state.hosted } : {}),
     window: windowReport(state.window, now),
     certificates: certificates(read),
     nearest_expiry: nearestExpiry(objects),
@@ -94,9 +99,9 @@ function nodeReport(node: KubeObject, { state, running }: StatusInput, now: numb
   return {
     name,
     role: isControlPlane(node) ? "control-plane" : "worker",
-    pool: facts?.pool || (membership?.pool ?? ""),
+    pool: isMemberNode(node) ? "hosted" : facts?.pool || (membership?.pool ?? ""),
     version: facts?.version ?? null,
-    api_server: running.apiServers[name] ?? null,
+    api_server: (isMemberNode(node) ? facts?.version : running.apiServers[name]) ?? null,
     kube_proxy: running.proxies[name] ?? null,
     release: agent?.release ?? null,
     state_release: membership?.release ?? null,
@@ -109,14 +114,14 @@ function nodeReport(node: KubeObject, { state, running }: StatusInput, now: numb
     agent_at: maybe(agent?.at ?? null),
     ready_since: maybe(since),
     stage: agent?.stage ?? null,
-    pending_fixes: agent?.at ? fixesAfter(agent.bootGeneration, isControlPlane(node)) : [],
+    pending_fixes: agent?.at && !isMemberNode(node) ? fixesAfter(agent.bootGeneration, isControlPlane(node)) : [],
   };
 }
 
 /** The members in etcd's member list, plus those in the configuration. */
 function memberReports(snapshot: ClusterObjects, state: ClusterState): readonly MemberReport[] {
   const { etcd } = factsOf(snapshot);
-  const wanted = state.machines.filter((m: WantedMachine) => m.role === "control-plane").map((m) => m.name);
+  const wanted = controlPlaneNames(state);
   const leads = freshReports(snapshot)[0]?.members.find((member) => member.leader)?.name ?? null;
   return [...new Set([...Object.keys(etcd), ...wanted])].sort().map((name) => {
     const node = snapshot.nodes.find((n) => n.metadata.name === name);
@@ -142,7 +147,7 @@ function certificates({ state, served }: StatusInput): readonly CertificateRepor
   }));
   const ca = state.authorities["cluster CA"];
   const key = ca === undefined ? undefined : new X509Certificate(ca).publicKey;
-  const names = state.machines.filter((m) => m.role === "control-plane").map((m) => m.name);
+  const names = controlPlaneNames(state);
   const shown = served.map((certificate) => {
     const alternatives = (certificate.subjectAltName ?? "").split(", ");
     const of = names.find((name) => alternatives.includes(`DNS:${name}`));

@@ -10,6 +10,7 @@ import type { AvailabilityReport } from "./availability.js";
 import type { Time } from "./format.js";
 import type { WindowReport } from "./from-state.js";
 import type { GpuReport } from "./gpus.js";
+import type { HostedReport } from "./hosted.js";
 import type { CloudStatus } from "./integration.js";
 import type { Problem } from "./problem.js";
 
@@ -82,6 +83,8 @@ export interface StatusReport extends CloudStatus {
   readonly uid: string | null;
   readonly complete: boolean | null;
   readonly torn_down: boolean | null;
+  /** The shards that host the control plane; absent if it is dedicated. Their members are in `nodes` too, with the pool "hosted". */
+  readonly hosted?: readonly HostedReport[];
   readonly members: readonly MemberReport[];
   readonly nodes: readonly NodeReport[];
   /** The machine that is being removed or replaced. */
