@@ -8,6 +8,7 @@ import { type Outcome, ok } from "../../kube/outcome.js";
 import { done, notYet, poll } from "../../kube/poll.js";
 import { apiServerReport } from "../facts/api-server-report.js";
 import { agentStatus, isFresh, record } from "../facts/node-status.js";
+import { readClusterObjects } from "../facts/read.js";
 import { type OperationOptions, waitOptions } from "../membership/operation.js";
 import { managedLabels, rbac } from "./parts.js";
 import { agentGroup, clusterRoleBinding } from "./rbac.js";
@@ -56,11 +57,11 @@ export async function awaitIssuers(client: KubeClient, options: OperationOptions
   const call = { signal: options.signal };
   const waited = await poll<string | null>(
     async () => {
-      const [wanted, nodes] = await Promise.all([client.get(configMap(name), call), client.list("v1", "Node", call)]);
+      const [wanted, nodes] = await Promise.all([client.get(configMap(name), call), readClusterObjects(client, options.signal)]);
       if (!wanted.ok) return wanted;
       if (!nodes.ok) return nodes;
       const { digest, issuers = "{}" } = record(wanted.value?.data);
-      const reports = nodes.value.flatMap((node) => {
+      const reports = nodes.value.nodes.flatMap((node) => {
         const report = isFresh(agentStatus(node)?.at ?? null, client.now()) ? apiServerReport(node) : null;
         return report?.oidc ? [{ node: node.metadata.name, problems: report.problems, ...report.oidc }] : [];
       });

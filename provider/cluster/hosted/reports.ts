@@ -3,7 +3,7 @@
 import type { CallOptions, KubeClient } from "../../kube/client.js";
 import { configMap, type KubeObject } from "../../kube/object.js";
 import { type Outcome, ok } from "../../kube/outcome.js";
-import { controlPlaneLabel, isFresh, moment, record, string } from "../facts/node-status.js";
+import { agentStatus, controlPlaneLabel, etcdReport, isFresh, moment, record, string } from "../facts/node-status.js";
 import { memberObjects } from "./layout.js";
 
 const memberLabel = "honest-paas.dev/hosted-member";
@@ -41,5 +41,11 @@ export const memberNodes = (reports: KubeObject | undefined, now: number): reado
 /** From the management cluster if `namespace` is given, otherwise the copy in the cluster itself. Empty for a dedicated control plane. */
 export async function readMemberNodes(client: KubeClient, call: CallOptions, namespace?: string): Promise<Outcome<readonly KubeObject[]>> {
   const found = await client.get(namespace ? configMap(memberObjects.reports, namespace) : configMap("honest-paas-members"), call);
-  return found.ok ? ok(memberNodes(found.value, client.now())) : found;
+  if (!found.ok) return found;
+  const nodes = memberNodes(found.value, client.now());
+  if (namespace) return ok(nodes);
+  // Nothing deletes the copy of a member that has left, or that a restored snapshot brought back.
+  const fresh = nodes.filter((node) => isFresh(agentStatus(node)?.at ?? null, client.now()));
+  const [newest] = fresh.flatMap((node) => etcdReport(node) ?? []).sort((a, b) => (b.at ?? 0) - (a.at ?? 0));
+  return ok(newest ? nodes.filter(({ metadata }) => newest.members.some(({ name }) => name === metadata.name)) : fresh);
 }

@@ -4,6 +4,7 @@ import { UserError } from "../../base/user-error.js";
 import { describeFailure } from "../../kube/outcome.js";
 import { chooseCluster, clustersIn } from "../access/access.js";
 import { clientOf } from "../access/client.js";
+import { readClusterObjects } from "../facts/read.js";
 import { atTarget, type ListedSnapshot, merged, onDisks, type ReadError, type SnapshotList } from "./list.js";
 import type { BackupTarget, ClusterSource } from "./target.js";
 
@@ -27,9 +28,9 @@ async function readDisks({ state, folder, cluster }: ClusterSource, signal: Abor
   if (state === null) return [];
   const client = clientOf(chooseCluster(clustersIn(state), cluster ?? undefined, folder));
   try {
-    const nodes = await client.list("v1", "Node", { signal, timeoutMs: 10_000 });
-    if (!nodes.ok) throw new UserError(describeFailure(nodes.failure));
-    return onDisks(nodes.value);
+    const read = await readClusterObjects(client, signal);
+    if (!read.ok) throw new UserError(describeFailure(read.failure));
+    return onDisks(read.value.nodes);
   } finally {
     await client.close();
   }

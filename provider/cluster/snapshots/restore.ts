@@ -15,12 +15,13 @@ export interface RestoreSource {
   readonly encrypted: boolean;
 }
 
-/** One more than the highest restore number of any control plane machine in the state. */
+/** One more than the highest restore number of any control plane machine or hosted control plane in the state. */
 export function nextNumber({ resources }: Pick<State, "resources">): number {
   const numbers = resources
-    .filter((resource) => resource.type === "honest_boot")
+    .filter((resource) => ["honest_boot", "honest_hosted_control_plane"].includes(resource.type))
     .flatMap((resource) => resource.instances)
-    .map((instance) => Number((instance.attributes as { etcd_number?: unknown }).etcd_number ?? 0));
+    .map(({ attributes }) => attributes as { etcd_number?: unknown; restore?: { number: unknown } | null })
+    .map(({ etcd_number, restore }) => Number(etcd_number ?? restore?.number ?? 0));
   return Math.max(0, ...numbers) + 1;
 }
 

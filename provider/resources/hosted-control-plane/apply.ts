@@ -19,7 +19,7 @@ import { capital } from "../shared/messages.js";
 import { isLost, isSnapshotSkipped, lostVariable } from "../shared/overrides.js";
 import { clusterClient, operationOptions } from "../shared/session.js";
 import { controlPlaneInput, desiredRevision, lettersOf, placementOf } from "./input.js";
-import type { Observed } from "./plan.js";
+import { type Observed, refreshed } from "./plan.js";
 import { controlPlaneTimeouts } from "./schema.js";
 import { volumesLost } from "./validate.js";
 
@@ -81,6 +81,7 @@ export async function readControlPlane({ state, private: held }: ReadRequest, co
   ]);
   if (!members.ok) return unread(members.failure);
   if (!settings.ok) return unread(settings.failure);
+  if (members.value.length > 0) refreshed(context).add(place.namespace);
   const window = windowOf(state);
   const { open, opens } = windowState(window, client.now());
   const unready = describeUnready(members.value);

@@ -5,7 +5,7 @@ import { keyKinds } from "../../pki/keyring.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import { equalValues } from "../../terraform/framework/equal.js";
 import { proposePlan } from "../../terraform/framework/plan.js";
-import type { PlanRequest, PlanResponse } from "../../terraform/framework/resource.js";
+import type { Context, PlanRequest, PlanResponse } from "../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue, unknown } from "../../terraform/framework/value.js";
 import { isObject, text } from "../shared/decode.js";
 import { keyRotationRefused } from "../shared/key-rotation.js";
@@ -21,6 +21,9 @@ export interface Observed {
   /** When the closed maintenance window opens; absent while it is open. */
   readonly opens?: string;
 }
+
+/** The namespaces whose members this process has read. A create that is planned for one of them is half of a replacement. */
+export const refreshed = ({ once, oncePerWalk }: Context): Set<string> => (oncePerWalk ?? once)("hosted/refreshed", () => new Set());
 
 const outputs = ["id", "revision", "running_version", "pending", "pending_count"];
 const longestRestoreMs = 7 * 86_400_000;
@@ -98,7 +101,10 @@ const replacementRefused = (cluster: string): Diagnostic =>
     `A replacement would delete the etcd volumes of cluster ${cluster}. To restart a member, delete its pod. To start again with an empty cluster, destroy the cluster, or set ${replaceVariable}=${cluster}.`,
   );
 
-export async function planControlPlane({ prior, config, proposed: given, private: held }: PlanRequest, now: number): Promise<PlanResponse> {
+export async function planControlPlane(
+  { prior, config, proposed: given, private: held }: PlanRequest,
+  context: Context,
+): Promise<PlanResponse> {
   if (config === null || given === null) return { planned: null };
   const observed = held as Observed;
   // `born` becomes true in the first refresh, and matters only in a create.
@@ -108,9 +114,9 @@ export async function planControlPlane({ prior, config, proposed: given, private
   const skew = version === null ? null : controlPlaneVersionProblem(version, prior === null ? {} : (observed.running ?? {}));
   const diagnostics = [
     ...(skew ? [versionRefused(cluster, skew, ["version"])] : []),
-    ...restoreDiagnostics(prior, proposed, now),
+    ...restoreDiagnostics(prior, proposed, context.clock.now()),
     ...(prior === null ? [] : [...fixedProblems(prior, proposed), ...skippedStepProblems(prior, proposed)]),
-    ...(prior === null && observed.running && proposed.born === true && !isReplacementAllowed(cluster)
+    ...(prior === null && refreshed(context).has(String(proposed.namespace)) && !isReplacementAllowed(cluster)
       ? [replacementRefused(cluster)]
       : []),
   ];

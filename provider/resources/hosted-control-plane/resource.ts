@@ -9,7 +9,7 @@ export const honestHostedControlPlane: Resource = {
   schema: controlPlaneSchema,
   importRefused: "Declare the resource and apply: it takes over the members and volumes that the namespace has.",
   validate: async ({ config }) => (await import("./validate.js")).validateControlPlane(config),
-  plan: async (request, { clock }) => (await import("./plan.js")).planControlPlane(request, clock.now()),
+  plan: async (request, context) => (await import("./plan.js")).planControlPlane(request, context),
   create: apply,
   update: apply,
   read: async (request, context) => (await import("./apply.js")).readControlPlane(request, context),
