@@ -2,13 +2,28 @@
 import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:https";
-import Provider from "oidc-provider";
+import Provider, { type ClientMetadata } from "oidc-provider";
 import { Agent, fetch } from "undici";
 import { signIn } from "../../provider/cli/kubeconfig/oidc-login.js";
 import { run } from "./demo-project.js";
 import { freePort } from "./free-port.js";
 
 export const clientId = "kubernetes";
+
+export interface LastPage {
+  readonly url: string;
+  readonly status: number;
+  readonly html: string;
+  /** "NAME=VALUE" by name, from all sites. */
+  readonly cookies: ReadonlyMap<string, string>;
+}
+
+export interface IssuerOptions {
+  /** More clients, such as one of the service. */
+  readonly clients?: readonly ClientMetadata[];
+  /** Gives the groups only at the userinfo endpoint. @default false */
+  readonly conforming?: boolean;
+}
 
 export interface Issuer {
   readonly url: string;
@@ -17,7 +32,7 @@ export interface Issuer {
   /** The only redirect URI of its client. */
   readonly redirect: string;
   /** Opens a URL as a browser would, and signs in as `login` wherever a page asks. */
-  browse(url: string, login: string): Promise<void>;
+  browse(url: string, login: string): Promise<LastPage>;
   /** The ID token of a whole sign-in. */
   token(login: string): Promise<string>;
   start(): Promise<void>;
@@ -32,7 +47,7 @@ export async function selfSigned(address: string): Promise<{ readonly cert: stri
 }
 
 /** Follows redirects and submits the first form of each page, until a page has none. */
-async function browse(start: string, login: string, ca: string): Promise<void> {
+async function browse(start: string, login: string, ca: string): Promise<LastPage> {
   const [dispatcher, cookies] = [new Agent({ connect: { ca } }), new Map<string, string>()];
   let [url, body] = [start, undefined as URLSearchParams | undefined];
   for (let pages = 0; pages < 20; pages += 1) {
@@ -42,7 +57,7 @@ async function browse(start: string, login: string, ca: string): Promise<void> {
     const html = await response.text();
     const action = /<form[^>]* action="([^"]+)"/.exec(html)?.[1];
     const next = response.headers.get("location") ?? action;
-    if (!next) return dispatcher.close();
+    if (!next) return dispatcher.close().then(() => ({ url, status: response.status, html, cookies }));
     const hidden = [...html.matchAll(/<input type="hidden" name="(\w+)" value="([^"]*)"/g)].map(([, name, value]) => [name, value]);
     const fields = { ...Object.fromEntries(hidden), login, password: "any" };
     [url, body] = [new URL(next, url).href, action ? new URLSearchParams(fields) : undefined];
@@ -55,6 +70,7 @@ export async function startIssuer(
   address: string,
   groups: Readonly<Record<string, readonly string[]>>,
   tokenSeconds = 3600,
+  { clients = [], conforming = false }: IssuerOptions = {},
 ): Promise<Issuer> {
   const [tls, port] = [await selfSigned(address), await freePort(address)];
   const [url, redirect] = [`https://${address}:${port}`, `http://127.0.0.1:${await freePort("127.0.0.1")}/callback`];
@@ -66,11 +82,12 @@ export async function startIssuer(
         ...{ client_id: clientId, redirect_uris: [redirect], token_endpoint_auth_method: "none", id_token_signed_response_alg: "ES256" },
         grant_types: ["authorization_code", "refresh_token", "urn:ietf:params:oauth:grant-type:device_code"],
       },
+      ...clients.map((client) => ({ id_token_signed_response_alg: "ES256" as const, ...client })),
     ],
     jwks: { keys: [privateKey as object] },
     cookies: { keys: [randomBytes(16).toString("hex")] },
     claims: { openid: ["sub"], groups: ["groups"] },
-    conformIdTokenClaims: false,
+    conformIdTokenClaims: conforming,
     features: { deviceFlow: { enabled: true } },
     ttl: { IdToken: tokenSeconds, AccessToken: 60, DeviceCode: 600, Grant: 3600, Interaction: 600, RefreshToken: 3600, Session: 3600 },
     findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, groups: groups[sub] ?? [] }) }),

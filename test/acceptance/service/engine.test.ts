@@ -14,6 +14,8 @@ import { keptDump, keptKey, keptKeyFile } from "../../support/service/kept.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 
 const cloudSecret = "canary-in-the-credentials";
+const [settingsSecret, addonSecret] = ["canary-in-the-settings", "canary-in-the-addon"];
+const s3 = { endpoint: "https://s3.example.org", bucket: "backups", access_key_id: "id", secret_access_key: settingsSecret };
 let lab: Lab;
 let project: TestProject;
 let api: ServiceProcess;
@@ -30,7 +32,8 @@ async function start(...flags: readonly string[]): Promise<ServiceProcess> {
 
 beforeAll(async () => {
   lab = await startLab();
-  project = await lab.project("acme/web", { credentials_from_env: { OS_PASSWORD: "SOURCE" } }, { SOURCE: cloudSecret });
+  const cluster = { iaas: { local: {} }, backup: { target: { s3, passphrase: settingsSecret } } };
+  project = await lab.project("acme/web", { cluster, credentials_from_env: { OS_PASSWORD: "SOURCE" } }, { SOURCE: cloudSecret });
   const [one, two] = await Promise.all([start("--role", "api"), start("--role", "api")]);
   [api, eks, other] = [one, eksClient(one.url, project.keys.admin), eksClient(two.url, project.keys.admin)];
 });
@@ -133,6 +136,13 @@ it("loses no accepted request in a restart of the database, and says 503 meanwhi
 });
 
 it("has no secret in a dump or a log, and restores from the dump with a rotated key file", async () => {
+  const addon = { clusterName: "frozen", addonName: "metrics-server" };
+  await eks.call("CreateAddon", { ...addon, configurationValues: `token: ${addonSecret}`, clientRequestToken: "a" });
+  await eks.reaches("ACTIVE", "DescribeAddon", addon);
+  await eks.call("UpdateAddon", { ...addon, configurationValues: `token: ${addonSecret}-2`, clientRequestToken: "b" });
+  expect(await other.reaches("ACTIVE", "DescribeAddon", addon)).toMatchObject({ configurationValues: `token: ${addonSecret}-2` });
+  for (const secret of [settingsSecret, addonSecret]) expect(lab.configuration("frozen")).toContain(secret);
+
   const release = await midCreate("backup");
   const oldKeys = readFileSync(lab.keyFile, "utf8");
   const newKey = newKeyLine();
@@ -141,7 +151,7 @@ it("has no secret in a dump or a log, and restores from the dump with a rotated 
   writeFileSync(lab.keyFile, newKey);
   const dump = lab.program("pg_dump", lab.databaseUrl);
   const logs = everyProcess.map((one) => one.log()).join("");
-  for (const secret of [stateCanary, cloudSecret, project.keys.admin.secret, "PRIVATE KEY"])
+  for (const secret of [stateCanary, cloudSecret, settingsSecret, addonSecret, project.keys.admin.secret, "PRIVATE KEY"])
     for (const form of [secret, Buffer.from(secret).toString("hex")]) expect((dump + logs).includes(form)).toBe(false);
   // The first bytes of gzip: a state that is only compressed would hide the canary too.
   expect(dump.includes("\\\\x1f8b08")).toBe(false);
@@ -176,6 +186,8 @@ it("migrates the kept dump of the first schema, and finishes the request that it
   await own.reaches("ACTIVE", "DescribeNodegroup", { clusterName: "kept", nodegroupName: "queued" });
   // No other call: the old state was decrypted, and the old cluster and group render as they did.
   expect(lab.cloudCalls("kept")).toEqual(["create honest_node_group.queued"]);
+  // That schema's settings were stored in clear.
+  expect([readFileSync(keptDump, "utf8"), lab.program("pg_dump", url)].map((dump) => dump.includes('"iaas"'))).toEqual([true, false]);
 });
 
 it("does not start on a database that was not migrated", async () => {

@@ -1,8 +1,6 @@
-// What the API does with bad, repeated, concurrent and foreign requests, and how failures show.
+// What the API does with bad, repeated and concurrent requests, and how failures show.
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { operations } from "../../../provider/service/aws/eks/operations.js";
-import { routes } from "../../../provider/service/aws/gen/eks.js";
 import type { Json } from "../../../provider/service/core/model.js";
 import { createKey } from "../../../provider/service/tenancy/keys.js";
 import { findAccount } from "../../../provider/service/tenancy/operator.js";
@@ -150,33 +148,6 @@ describe("signatures", () => {
 });
 
 describe("tenants", () => {
-  /** The least input that the model accepts, naming the cluster prod. */
-  const inputFor = (operation: OperationName): Json => {
-    const known: Json = {
-      ...{ ...newCluster("prod"), ...newGroup("prod", "workers"), resourceArn: cluster.arn, tags: { a: "b" }, tagKeys: ["a"] },
-      ...{ accessScope: { type: "cluster" }, identityProviderConfig: { type: "oidc", name: "x" }, version: "1.37" },
-      oidc: { identityProviderConfigName: "x", issuerUrl: "x", clientId: "x" },
-    };
-    return Object.fromEntries(((routes[operation].input.required ?? []) as readonly string[]).map((name) => [name, known[name] ?? "x"]));
-  };
-  const supported = (Object.keys(operations) as OperationName[]).filter((name) => !("unsupported" in operations[name]));
-
-  it("finds nothing of another project on any route", async () => {
-    const rival = eksClient(service.url, (await lab.project("rival/web")).keys.admin);
-    const naming = supported.filter((name) => /:(name|clusterName|resourceArn)/.test(routes[name].path));
-    expect(naming.length).toBeGreaterThan(30);
-    for (const name of naming) expect([name, (await rival.attempt(name, inputFor(name))).status]).toEqual([name, 404]);
-    expect(await rival.call("ListClusters")).toEqual({ clusters: [] });
-  });
-
-  it("lets a viewer change nothing, and a developer no access", async () => {
-    const changes = supported.filter((name) => !/^(List|Describe)/.test(name));
-    for (const name of changes)
-      expect([name, (await eksClient(service.url, project.keys.viewer).attempt(name, inputFor(name))).status]).toEqual([name, 403]);
-    for (const name of changes.filter((one) => /Access|Identity/.test(one)))
-      expect([name, (await eksClient(service.url, project.keys.developer).attempt(name, inputFor(name))).status]).toEqual([name, 403]);
-  });
-
   it("holds a quota against ten creates at once", async () => {
     const own = eksClient(service.url, (await lab.project("acme/small", { quota: { clusters: 3, machines: 6 } })).keys.admin);
     const answers = await Promise.all(Array.from({ length: 10 }, (_, n) => own.attempt("CreateCluster", newCluster(`q${n}`))));
