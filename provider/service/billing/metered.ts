@@ -26,7 +26,13 @@ export const spotMeter = "spot_machine_hour/";
 const networking = { unit: "Hours", service: "Network", category: ["Networking", "Network Connectivity"] } as const;
 export const flatMeters = {
   disks: { id: "volume_gib_hour", description: "Volume", unit: "GiB-Hours", service: "Volumes", category: ["Storage", "Block Storage"] },
-  balancers: { ...networking, id: "balancer_hour", description: "Load balancer", category: ["Networking", "Application Networking"] },
+  balancers: {
+    ...networking,
+    id: "balancer_hour",
+    description: "Load balancer",
+    service: "Load balancers",
+    category: ["Networking", "Application Networking"],
+  },
   addresses: { ...networking, id: "address_hour", description: "Public address" },
   nat_gateways: { ...networking, id: "nat_gateway_hour", description: "NAT gateway" },
 } as const satisfies Readonly<Record<string, Meter>>;
@@ -72,7 +78,13 @@ function metersOf(type: string, attributes: Json, spot: boolean): readonly (read
 const itemsOf = (name: string, type: string, attributes: Json, owner: Pick<Item, "resourceId" | "tags">, spot = false): readonly Item[] =>
   metersOf(type, attributes, spot)
     .filter(([, quantity]) => quantity > 0)
-    .map(([meter, quantity]) => ({ object: `${type}/${attributes.id}`, name, meter, quantity, ...owner }));
+    .map(([meter, quantity]) => ({
+      object: `${type}/${attributes.id}${machineTypes[type] && meter === flatMeters.disks.id ? "/volumes" : ""}`,
+      name,
+      meter,
+      quantity,
+      ...owner,
+    }));
 
 function objectsIn(entry: StateEntry | undefined): StoredInventory["objects"] {
   const text = entry?.attributes.inventory;
