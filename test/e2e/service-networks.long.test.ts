@@ -2,7 +2,7 @@
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { eventually, run } from "../support/demo-project.js";
 import { type Eks, eksClient, newCluster } from "../support/service/client.js";
 import { clustersNamed, removeClusters } from "../support/service/docker.js";
@@ -66,13 +66,9 @@ beforeAll(async () => {
   [inRed, inBlue] = [await clients("tenancy-red"), await clients("tenancy-blue")];
 });
 
+beforeEach(({ onTestFailed }) => onTestFailed(() => console.log(service.log().match(/^.*run failed.*$/gm))));
+
 afterAll(async () => {
-  console.log(
-    service
-      ?.log()
-      .match(/^.*"message":"(network )?run (failed|succeeded)".*$/gm)
-      ?.join("\n"),
-  );
   await service?.end();
   for (const name of [first, second, foreign, ...Object.keys(ranges)]) await removeClusters(name);
   rmSync(folder, { recursive: true, force: true });
