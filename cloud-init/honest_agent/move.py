@@ -170,7 +170,7 @@ class Move:
         elif step.action in ("drain", "resume"):
             getattr(self.host, step.action)()
             # what was seen before is as old as the drain took
-            self.seen, self.recorded_at = {}, time.monotonic()
+            self.record = self.record._replace(revision=-1)
         elif step.action == "leave":
             self.etcd.remove(view.me)
             self.host.left()
@@ -180,17 +180,20 @@ class Move:
     def outside(self, request: Document) -> str:
         """This member does not vote, or has no quorum. It follows what the others say about it, and returns that."""
         self.step = Step("join")
-        for other in request["from"] + request["to"]:
-            members = () if other["peer_url"] == self.url else self.probe.members(other["peer_url"])
-            if members:
-                return self.follow(members, {m["peer_url"]: m["name"] for m in request["to"]})
-        return "no other member can be reached"
+        views = (self.probe.members(one["peer_url"]) for one in request["from"] + request["to"] if one["peer_url"] != self.url)
+        known: tuple[Peer, ...] = ()
+        # a member that is cut off may not have heard of this one yet
+        for members in views:
+            known = members or known
+            if self.url in [m.url for m in members]:
+                break
+        return self.follow(known, {m["peer_url"]: m["name"] for m in request["to"]}) if known else "no other member can be reached"
 
     def follow(self, members: tuple[Peer, ...], target: dict[str, str]) -> str:
         mine = [m for m in members if m.url == self.url]
         if not mine:
             # a member that removes itself may stop before it can answer
-            if self.host.drained():
+            if self.url not in target and self.host.drained():
                 self.host.left()
             return "waiting to be added" if self.url in target else "not a member"
         if mine[0].learner and not mine[0].name and self.url in target:

@@ -19,6 +19,8 @@ export const konnectivityAgent = ({ host, port, ca = "/pki/ca.crt", cert = "/pki
   image: componentImages["konnectivity-agent"],
   command: [
     "/proxy-agent",
+    // The default logs every packet.
+    "--v=0",
     `--proxy-server-host=${host}`,
     `--proxy-server-port=${port}`,
     `--ca-cert=${ca}`,

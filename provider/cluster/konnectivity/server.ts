@@ -13,6 +13,8 @@ export const konnectivityServer = (pki: string) => ({
   command: [
     "/proxy-server",
     "--mode=http-connect",
+    // The default logs every connection.
+    "--v=0",
     `--server-bind-address=${new URL(proxyUrl).hostname}`,
     `--server-port=${new URL(proxyUrl).port}`,
     `--server-cert=${pki}/konnectivity-proxy.crt`,
