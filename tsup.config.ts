@@ -130,6 +130,20 @@ export const service: Options = {
   external: [/^(winston|@opentelemetry\/(?!api$)|@dbos-inc\/(dbos-enterprise|otel)|pg-native)/],
 };
 
+/** The service reads these files from beside its bundle. */
+export const browserConsole: Options = {
+  entry: { main: "provider/service/console/ui/main.tsx" },
+  outDir: `${dist}/service/console`,
+  tsconfig: "provider/service/console/ui/tsconfig.json",
+  format: ["esm"],
+  platform: "browser",
+  target: "es2022",
+  noExternal: [/.*/],
+  splitting: false,
+  minify: true,
+  silent: true,
+};
+
 /** Resolves the package by its own name at run time, as a user's program does. */
 export const demo: Options = {
   ...node,
@@ -139,8 +153,16 @@ export const demo: Options = {
   external: [...peers, "honest-paas"],
 };
 
-export const all: readonly Options[] = [constructs, providerStart, providerServed, programs, cliStart, cli, service, demo].filter(
-  (options) => Object.values(options.entry as Record<string, string>).every((file) => existsSync(file)),
-);
+export const all: readonly Options[] = [
+  constructs,
+  providerStart,
+  providerServed,
+  programs,
+  cliStart,
+  cli,
+  service,
+  browserConsole,
+  demo,
+].filter((options) => Object.values(options.entry as Record<string, string>).every((file) => existsSync(file)));
 
 export default all as Options[];

@@ -6,7 +6,9 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { awsClients } from "../support/aws/clients.js";
 import { eventually, run } from "../support/demo-project.js";
 import { kubectlFolder } from "../support/kubectl.js";
+import { launchChromium, visit } from "../support/service/browser.js";
 import { until } from "../support/service/client.js";
+import { labelInConsole } from "../support/service/console-scenario.js";
 import { clustersNamed, removeClusters } from "../support/service/docker.js";
 import { type Served, serve } from "../support/service/served.js";
 import { must, packTarball } from "../support/user-project.js";
@@ -68,7 +70,7 @@ it("creates a cluster, a node group and an addon that kubectl sees", async () =>
   expect(await output("kubectl auth whoami -o jsonpath={.status.userInfo.username}")).toBe(role);
 });
 
-it("gives a viewer's token the role view, and shows the cluster behind the sign-in link", async () => {
+it("gives a viewer's token the role view", async () => {
   const project = { cluster: { iaas: { local: {} } }, zones: ["a"], service_accounts: { guest: { role: "viewer" } } };
   writeFileSync(join(folder, "projects.json"), JSON.stringify({ organizations: { default: { projects: { local: project } } } }));
   await output("node_modules/.bin/honest-paas serve apply --file projects.json --data-dir data");
@@ -77,10 +79,15 @@ it("gives a viewer's token the role view, and shows the cluster behind the sign-
   );
   expect(await output(`kubectl --token ${token} get deployments -n kube-system -o name`)).toContain("metrics-server");
   expect((await sh(`kubectl --token ${token} create namespace mine`)).stderr).toContain("Forbidden");
+});
 
-  const signedIn = await fetch(String(/Sign in: +(\S+)/.exec(service.stdout())?.[1]), { redirect: "manual" });
-  const page = await fetch(`${service.url}/console`, { headers: { cookie: String(signedIn.headers.get("set-cookie")?.split(";")[0]) } });
-  expect(await page.text()).toContain(`<h2>${name}</h2>`);
+it("shows the cluster in the console, which plans and applies a change", async ({ onTestFinished }) => {
+  const browser = await launchChromium();
+  onTestFinished(() => browser.close());
+  const { page, problems } = await visit(browser, String(/Sign in: +(\S+)/.exec(service.stdout())?.[1]));
+  await labelInConsole(page, name);
+  expect(await output("kubectl get nodes -l by=console,for=test -o name")).toMatch(/^node\/\S+$/);
+  expect(problems).toEqual([]);
 });
 
 it("deletes everything", async () => {

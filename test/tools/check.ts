@@ -11,6 +11,7 @@ const python = [node, "test/tools/python.mjs"] as const;
 
 const checks: readonly (readonly [string, readonly string[]])[] = [
   ["types", [bin("tsc"), "-p", "."]],
+  ["types of the console", [bin("tsc"), "-p", "provider/service/console/ui"]],
   ["lint and format", [bin("biome"), "check", "--error-on-warnings", "."]],
   ["dead code", [bin("knip"), "--no-progress"]],
   ["python lint", [...python, "ruff", "check", "cloud-init", "test/openstack", "test/support/aws", "test/support/vm"]],

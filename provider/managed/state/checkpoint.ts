@@ -74,7 +74,7 @@ export const readCheckpoint = (path: string): Checkpoint | null =>
   existsSync(path) ? { path, stored: parseCheckpoint(readFileSync(path, "utf8")) } : null;
 
 /** A whole inventory, followed by one line for each later change. A kill may have cut off the last line, whose step then did not count. */
-function parseCheckpoint(text: string): StoredInventory {
+export function parseCheckpoint(text: string): StoredInventory {
   const [first = "", ...lines] = text.trimEnd().split("\n");
   let latest = parseStored(first);
   const objects = new Map(Object.entries(latest.objects));

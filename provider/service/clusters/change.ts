@@ -35,6 +35,8 @@ export class Change extends Scope {
   readonly touched = new Set<string>();
   /** Set by `remove`. */
   removesOnly = false;
+  /** The resources of a plan that is being applied. New ones get the same random names again. */
+  planned: readonly Resource[] = [];
 
   /** For writes outside the clusters' tables. */
   get transaction(): Database {
@@ -51,8 +53,8 @@ export class Change extends Scope {
   /** `complete` adds the settings that depend on the cluster's place. */
   async createCluster(wanted: NewResource, complete: (placement: Placement) => Config): Promise<Resource> {
     if (await this.findCluster(wanted.name)) throw new Refusal("conflict", `Cluster already exists with name: ${wanted.name}.`);
-    const id = randomUUID();
-    const placement = await place(this.db, this.project, id, wanted.name, wanted.tags);
+    const { id = randomUUID(), slug } = this.planned.find(({ kind }) => kind === "cluster") ?? {};
+    const placement = await place(this.db, this.project, id, () => slug ?? newSlug(wanted.name), wanted.tags);
     return this.insert(id, id, placement.slug, { ...wanted, config: complete(placement) });
   }
 
@@ -70,7 +72,12 @@ export class Change extends Scope {
         "quota",
         `Cluster ${cluster.name} has ${names.length} of kind ${kindNames[kind]}, which is the limit. Delete one first.`,
       );
-    return this.insert(randomUUID(), cluster.id, newSlug(name), wanted);
+    return this.insert(
+      randomUUID(),
+      cluster.id,
+      this.planned.find((one) => one.kind === kind && one.name === name)?.slug ?? newSlug(name),
+      wanted,
+    );
   }
 
   private async insert(id: string, clusterId: string, slug: string, { kind, name, config, tags }: NewResource): Promise<Resource> {

@@ -51,7 +51,8 @@ export function upgradeCluster(change: Change, cluster: Resource, wanted: string
   return change.revise(cluster, config, { type: "VersionUpdate", params: [{ type: "Version", value: minorOf(version) }] });
 }
 
-export async function deleteCluster(change: Change, cluster: Resource): Promise<Resource> {
+/** `cascade`: its node groups go with it. */
+export async function deleteCluster(change: Change, cluster: Resource, cascade = false): Promise<Resource> {
   if (isDetached(cluster)) {
     await forgetCluster(change.transaction, cluster.id);
     return { ...cluster, status: "DELETING" };
@@ -59,7 +60,7 @@ export async function deleteCluster(change: Change, cluster: Resource): Promise<
   if (cluster.config.recorded.deletionProtection === true)
     throw new Refusal("invalid-request", `Cluster ${cluster.name} has deletion protection. Turn it off first.`);
   const groups = await change.names(cluster, "node-group", { after: "", limit: 10 });
-  if (groups.length > 0)
+  if (groups.length > 0 && !cascade)
     throw new Refusal("conflict", `Cluster ${cluster.name} has node groups attached: ${groups.join(", ")}. Delete them first.`);
   return change.remove(cluster);
 }

@@ -6,7 +6,6 @@ import { defaultVersion } from "../../../constructs/spec/version.js";
 import { Refusal } from "../core/errors.js";
 import { merged } from "../core/json.js";
 import type { Json, Tags } from "../core/model.js";
-import { newSlug } from "../core/names.js";
 import { isLocal, type Project } from "../core/project.js";
 import { bindAddress } from "../network/addresses.js";
 import { sharedConfig, slotConfig } from "../network/networks.js";
@@ -42,10 +41,14 @@ async function freeSlot(tx: Database, project: Project, network: Json): Promise<
 }
 
 /** A local cluster's range follows from its slug, and no two Docker networks may overlap. */
-async function freeLocalRange(tx: Database, project: Project, name: string): Promise<{ readonly slug: string; readonly cidr: string }> {
+async function freeLocalRange(
+  tx: Database,
+  project: Project,
+  nextSlug: () => string,
+): Promise<{ readonly slug: string; readonly cidr: string }> {
   const rows = await tx.selectFrom("clusters").select("local_cidr").where("local_cidr", "is not", null).execute();
   for (let attempt = 0; attempt < 100; attempt += 1) {
-    const slug = newSlug(name);
+    const slug = nextSlug();
     const cidr = parse({ version: defaultVersion, ...project.settings.cluster, name: slug }).spec?.vpc_config.cidr;
     if (cidr && !rows.some((row) => row.local_cidr === cidr)) return { slug, cidr };
   }
@@ -58,18 +61,18 @@ function gatewayOf(cidr: unknown): string | null {
 }
 
 /** Inserts the cluster's row. */
-export async function place(tx: Database, project: Project, id: string, name: string, tags: Tags): Promise<Placement> {
+export async function place(tx: Database, project: Project, id: string, nextSlug: () => string, tags: Tags): Promise<Placement> {
   // Shards and local ranges are shared by all projects, which the project's own lock does not cover.
   await sql`select pg_advisory_xact_lock(hashtext('honest-paas/placement'))`.execute(tx);
   const network = await sharedConfig(tx, project);
   const local = isLocal(project.settings.cluster);
   const { slot = null, config } = network.network_id === undefined ? {} : await freeSlot(tx, project, network);
-  const own = local && slot === null ? await freeLocalRange(tx, project, name) : null;
+  const own = local && slot === null ? await freeLocalRange(tx, project, nextSlug) : null;
   const gateway = local ? gatewayOf(own?.cidr ?? network.cidr) : null;
   await tx
     .insertInto("clusters")
     .values({ id, project_id: project.id, shard: await emptiestShard(tx), slot, local_cidr: own?.cidr ?? null, local_gateway: gateway })
     .execute();
   const spec = merged(config ? { vpc_config: config } : {}, await bindAddress(tx, project, id, tags));
-  return { clusterId: id, slug: own?.slug ?? newSlug(name), spec, gateway };
+  return { clusterId: id, slug: own?.slug ?? nextSlug(), spec, gateway };
 }

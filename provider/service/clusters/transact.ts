@@ -32,11 +32,16 @@ async function validate(tx: Database, clusterId: string): Promise<void> {
   if (cluster) validateCluster(cluster, all);
 }
 
-async function run(tx: Database, caller: Caller, request: ChangeRequest, work: (change: Change) => Promise<Json>): Promise<Json> {
+async function lockProject(tx: Database, caller: Caller) {
   const shared = await lockQuota(tx, caller.project.organization_id);
   // The project's row lock orders its changes, so that a quota and a token hold under concurrent requests.
   const locked = tx.selectFrom("projects").select(["id", "organization_id", "name", "settings", "quota"]).forNoKeyUpdate();
   const project = await locked.where("id", "=", caller.principal.projectId).executeTakeFirstOrThrow();
+  return { project, shared };
+}
+
+async function run(tx: Database, caller: Caller, request: ChangeRequest, work: (change: Change) => Promise<Json>): Promise<Json> {
+  const { project, shared } = await lockProject(tx, caller);
   const { operation, target, idempotency } = request;
   const entry = idempotency && { key: sha256([operation, target, idempotency.token]), digest: sha256(idempotency.input) };
   if (entry) {
@@ -81,4 +86,30 @@ export async function transact(
     if (outcome) await audit(db, { ...request, projectId: caller.principal.projectId, actor: principalArn(caller.principal), outcome });
     throw cause;
   }
+}
+
+class RolledBack {
+  constructor(readonly result: unknown) {}
+}
+
+/** Runs `work` as a change would run, and rolls it back. `overQuota` returns the refusal that a quota would give. */
+export async function rehearse<T>(
+  db: Database,
+  caller: Caller,
+  work: (change: Change, overQuota: () => Promise<string | null>) => Promise<T>,
+): Promise<T> {
+  const rehearsed = db.transaction().execute(async (tx) => {
+    const { project, shared } = await lockProject(tx, caller);
+    const checkQuota = await watchQuota(tx, project, shared);
+    const change = new Change(tx, { ...caller, project });
+    const overQuota = () =>
+      checkQuota().then(
+        () => null,
+        (cause: unknown) => (cause instanceof Refusal ? cause.message : Promise.reject(cause)),
+      );
+    const result = await work(change, overQuota);
+    for (const clusterId of change.touched) await refuseIfDetached(tx, clusterId);
+    throw new RolledBack(result);
+  });
+  return rehearsed.catch((cause: unknown) => (cause instanceof RolledBack ? (cause.result as T) : Promise.reject(cause)));
 }

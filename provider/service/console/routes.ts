@@ -1,76 +1,69 @@
-// The sign-in link and a read-only overview of the project's clusters.
+// Serves the console's files and the sign-in link. The console itself uses only /api/v1.
 import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
 import type { HttpBindings } from "@hono/node-server";
 import { Hono } from "hono";
-import { getCookie, setCookie } from "hono/cookie";
-import { html, raw } from "hono/html";
-import { Scope } from "../clusters/scope.js";
+import { setCookie } from "hono/cookie";
 import type { Service } from "../clusters/service.js";
-import { currentConfig, kindNames, objectAt, type Resource } from "../core/model.js";
-import { authorize } from "../core/permissions.js";
-import { findCaller } from "../tenancy/keys.js";
-import { cookieOptions, findSession, redeemLink, sessionCookie } from "../tenancy/sessions.js";
+import { cookieOptions, redeemLink, sessionCookie } from "../tenancy/sessions.js";
 
-const shown = 100;
-
-const style = `:root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif }
-body { max-width: 64rem; margin: 2rem auto; padding: 0 1rem }
-table { border-collapse: collapse; width: 100% }
-th, td { text-align: left; padding: 0.3rem 1rem 0.3rem 0; border-bottom: 1px solid #8886; vertical-align: top }`;
+/** With Trusted Types and no policy, the browser refuses to turn any text into markup or code. */
+const policy = [
+  ...["default-src 'none'", "script-src 'self'", "style-src 'self'", "img-src 'self'", "connect-src 'self'"],
+  ...["base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'", "require-trusted-types-for 'script'", "trusted-types 'none'"],
+].join("; ");
 
 const headers = {
-  "content-security-policy": `default-src 'none'; style-src 'sha256-${createHash("sha256").update(style).digest("base64")}'; frame-ancestors 'none'`,
-  "referrer-policy": "no-referrer",
-  "cache-control": "no-store",
+  "content-security-policy": policy,
+  "referrer-policy": "same-origin",
+  "x-content-type-options": "nosniff",
+  "cross-origin-opener-policy": "same-origin",
+  "cache-control": "no-cache",
 };
 
-const page = (title: string, body: unknown) =>
-  html`<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${title}</title><style>${raw(style)}</style><main><h1>${title}</h1>${body}</main></html>`;
+const page = `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>honest-paas</title>
+<link rel="icon" href="/console/assets/icon.svg">
+<link rel="stylesheet" href="/console/assets/main.css">
+<script type="module" src="/console/assets/main.js"></script>
+<noscript>The console needs JavaScript.</noscript>
+<div id="app"></div>
+</html>
+`;
 
-const signedOut = page(
-  "Not signed in",
-  html`<p>A sign-in link works once, within 12 hours. <code>honest-paas serve</code> prints a new one at each start.</p>`,
-);
+const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16" fill="#2f66c9"><path d="M5 1h6v6H5zM1 9h6v6H1zM9 9h6v6H9z"/></svg>`;
 
-function row(resource: Resource) {
-  const { spec } = currentConfig(resource);
-  const details = [
-    resource.outputs.endpoint,
-    resource.kind === "node-group" && `workers: ${objectAt(spec, "scaling_config").desired_size}`,
-  ];
-  const notes = [...details, ...resource.issues.map(({ message }) => message)].filter(Boolean).join(" ");
-  return html`<tr><th scope="row">${resource.name}</th><td>${kindNames[resource.kind]}</td><td>${resource.status}</td><td>${spec.version ?? spec.addon_version}</td><td>${notes}</td></tr>`;
-}
+/** The build puts these beside the service's bundle. */
+const built = (name: string): Buffer => readFileSync(new URL(`console/${name}`, import.meta.url));
 
-async function section(scope: Scope, name: string) {
-  const cluster = await scope.findCluster(name);
-  if (!cluster) return "";
-  const parts = (await scope.parts(cluster)).filter(({ kind }) => kind === "node-group" || kind === "addon");
-  return html`<h2>${name}</h2><table><tr><th>Name</th><th>Kind</th><th>Status</th><th>Version</th><th>Details</th></tr>${[cluster, ...parts].map(row)}</table>`;
-}
+const assets: readonly (readonly [name: string, type: string, read: () => Buffer])[] = [
+  ["main.js", "text/javascript", () => built("main.js")],
+  ["main.css", "text/css", () => built("main.css")],
+  ["icon.svg", "image/svg+xml", () => Buffer.from(icon)],
+];
 
 export function consoleRoutes({ db }: Service, secure: boolean): Hono<{ Bindings: HttpBindings }> {
   const app = new Hono<{ Bindings: HttpBindings }>();
   app.get("/sign-in/:token", async (http) => {
     const session = await redeemLink(db, http.req.param("token"));
-    if (!session) return http.html(signedOut, 401, headers);
-    setCookie(http, sessionCookie, session, cookieOptions(secure));
-    return http.redirect("/console", 303);
+    if (session) setCookie(http, sessionCookie, session, cookieOptions(secure));
+    http.header("cache-control", "no-store");
+    return http.redirect(session ? "/console" : "/console?link=used", 303);
   });
-  return app.get("/", async (http) => {
-    const session = await findSession(db, getCookie(http, sessionCookie) ?? "");
-    const caller = session?.principal_id && (await findCaller(db, session.principal_id));
-    if (!caller) return http.html(signedOut, 401, headers);
-    authorize(caller.principal, "read");
-    const scope = new Scope(db, caller);
-    const names = await scope.names(null, "cluster", { after: "", limit: shown + 1 });
-    const sections = [];
-    for (const name of names.slice(0, shown)) sections.push(await section(scope, name));
-    const note =
-      names.length === 0
-        ? "No clusters yet. Create one with aws eks create-cluster."
-        : names.length > shown && `Only the first ${shown} clusters are shown.`;
-    const body = html`<p>Signed in as ${caller.principal.name} (${caller.principal.role}), account ${caller.project.id}. ${note}</p>${sections}`;
-    return http.html(page(`Project ${caller.project.name}`, body), 200, headers);
-  });
+  for (const [name, type, read] of assets) {
+    let file: { readonly plain: Buffer; readonly packed: Buffer; readonly etag: string } | undefined;
+    app.get(`/assets/${name}`, (http) => {
+      const plain = file?.plain ?? read();
+      file ??= { plain, packed: gzipSync(plain), etag: `W/"${createHash("sha256").update(plain).digest("base64url")}"` };
+      const own = { ...headers, "content-type": `${type}; charset=utf-8`, etag: file.etag, vary: "accept-encoding" };
+      if (http.req.header("if-none-match") === file.etag) return http.body(null, 304, own);
+      const packs = /\bgzip\b/.test(http.req.header("accept-encoding") ?? "");
+      return http.body(new Uint8Array(packs ? file.packed : plain), 200, packs ? { ...own, "content-encoding": "gzip" } : own);
+    });
+  }
+  return app.get("*", (http) => http.html(page, 200, headers));
 }

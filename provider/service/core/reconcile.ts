@@ -16,6 +16,8 @@ export interface Job {
   readonly deletions: readonly string[];
   /** Stops after the plan. @default false */
   readonly planOnly?: boolean;
+  /** The plan that a person reviewed. The job is refused if it would create, replace or delete anything else. */
+  readonly approved?: readonly PlannedChange[] | undefined;
 }
 
 export interface JobError extends Issue {

@@ -2,12 +2,15 @@
 import { systemClock } from "../../base/clock.js";
 import { recordUsage } from "../billing/intervals.js";
 import { clusterItems } from "../billing/metered.js";
-import { isPending } from "../core/model.js";
+import { errorText } from "../core/log.js";
+import { isPending, kindNames } from "../core/model.js";
 import { type JobResult, jobOf, judge, preparationOf, type Snapshot, type Verdict } from "../core/reconcile.js";
 import { stateEntries } from "../core/state.js";
 import { findSnapshot } from "../fleet/own-change.js";
 import type { Run, RunContext } from "../run/port.js";
+import { eventWriter } from "../store/events.js";
 import { acquireLease, type Lease } from "../store/lease.js";
+import { takeApproval } from "../store/plans.js";
 import { type Planner, runInputs } from "./cluster-run.js";
 import { type Holding, hold } from "./holding.js";
 import { networkPass, pendingNetwork } from "./network.js";
@@ -69,9 +72,20 @@ async function pass(reconciler: Reconciler, { clusterId, projectId }: Lease, { f
 
   const begun = performance.now();
   const seconds = (): number => Math.round(performance.now() - begun) / 1_000;
-  const progress = (line: string): void => log("info", line, about);
+  const events = eventWriter(reconciler.db, clusterId, (cause) => log("warn", "progress was not stored", { error: errorText(cause) }));
+  const progress = (line: string): void => {
+    log("info", line, about);
+    events.add("line", line);
+  };
   log("info", "run started", about);
-  const result = await runJobs(reconciler.run, snapshot, { storage, credentials, signal: stop.signal, progress })
+  const requested = resources.filter(isPending).map(({ kind, name }) => `${kindNames[kind]} ${name}`);
+  events.add("started", `Run started for ${requested.join(", ")}`);
+  const reviewed: Run = async (job, context) =>
+    reconciler.run(
+      { ...job, approved: await fenced(async (tx) => takeApproval(tx, await vault.cipher(tx, projectId), clusterId, job)) },
+      context,
+    );
+  const result = await runJobs(reviewed, snapshot, { storage, credentials, signal: stop.signal, progress })
     .then(
       // The errors of an interrupted job say nothing about the request.
       (ended) => (stop.signal.aborted && ended.errors.length > 0 ? null : ended),
@@ -81,6 +95,9 @@ async function pass(reconciler: Reconciler, { clusterId, projectId }: Lease, { f
   const outcome = result === null ? "interrupted" : result.errors.length > 0 ? "failed" : "succeeded";
   onRun(outcome, seconds());
   log(outcome === "succeeded" ? "info" : "warn", `run ${outcome}`, { ...about, seconds: seconds(), errors: result?.errors ?? [] });
+  for (const { message } of result?.errors.slice(0, 5) ?? []) events.add("line", message);
+  events.add(outcome, `Run ${outcome} after ${Math.round(seconds())} s`);
+  await events.flush();
   if (result === null) return signal.aborted ? "soon" : "again";
 
   const state = stateEntries(await storage.readState());

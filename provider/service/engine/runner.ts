@@ -14,6 +14,7 @@ import {
   applicationVersion,
   driftWorkflow,
   enqueueReconcile,
+  planWorkflow,
   queueOf,
   reconcileWorkflow,
   rolloutWorkflow,
@@ -21,6 +22,7 @@ import {
 } from "../store/queue.js";
 import { checkDrift } from "./drift-checks.js";
 import type { Schedules } from "./health-checks.js";
+import { makePlan } from "./plan.js";
 import { type Next, type Reconciler, reconcile } from "./reconcile.js";
 import { advanceRollout } from "./rollout.js";
 import { dutiesOf } from "./schedules.js";
@@ -80,7 +82,7 @@ function registerReconcile(reconciler: Reconciler, running: Set<Promise<unknown>
 
 /** Workflows of one step, which a schedule enqueues again if it fails. */
 function registerFleetWork(schedules: Schedules, running: Set<Promise<unknown>>, executing: Set<string>): void {
-  const steps = { [driftWorkflow]: checkDrift, [rolloutWorkflow]: advanceRollout };
+  const steps = { [driftWorkflow]: checkDrift, [rolloutWorkflow]: advanceRollout, [planWorkflow]: makePlan };
   for (const [name, step] of Object.entries(steps)) {
     const attempt = (id: string, tick: number): Promise<void> => {
       const work = step(schedules, id, tick).catch((cause) => schedules.log("warn", `${name} failed`, { id, error: errorText(cause) }));

@@ -7,7 +7,7 @@ import type { Job, JobResult } from "../core/reconcile.js";
 import { stateEntries } from "../core/state.js";
 import { type Backend, serveBackend } from "./backend.js";
 import { guardPlan, type Output, readOutput } from "./output.js";
-import { plannedChanges } from "./planned.js";
+import { plannedChanges, unapproved } from "./planned.js";
 import type { Run, RunContext } from "./port.js";
 
 export interface TerraformOptions {
@@ -91,6 +91,11 @@ async function runIn(folder: string, backend: Backend, job: Job, context: RunCon
     return { ...notApplied(refused), changes: plannedChanges(readFileSync(layout.log, "utf8")) };
   }
   if (refused.length > 0) return notApplied(refused);
+  if (job.approved) {
+    await command("show", "-json", "plan");
+    const beyond = unapproved(plannedChanges(readFileSync(layout.log, "utf8")), job.approved);
+    if (beyond.length > 0) return notApplied(beyond);
+  }
 
   const { errors, completed } = await command("apply", "-json", "plan");
   // Terraform leaves this file if it could not reach the backend.

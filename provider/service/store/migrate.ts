@@ -5,11 +5,13 @@ import type { Database } from "./database.js";
 import { initial } from "./migrations/0001-initial.js";
 import { tenancy } from "./migrations/0002-tenancy.js";
 import { fleet } from "./migrations/0003-fleet.js";
+import { plansAndEvents } from "./migrations/0004-plans-and-events.js";
 
 export const migrations: Readonly<Record<string, string>> = {
   "0001-initial": initial,
   "0002-tenancy": tenancy,
   "0003-fleet": fleet,
+  "0004-plans-and-events": plansAndEvents,
 };
 
 async function missingMigrations(db: Database, all: typeof migrations): Promise<readonly string[]> {

@@ -10,6 +10,7 @@ export const reconcileWorkflow = "reconcile-1";
 
 export const driftWorkflow = "drift-1";
 export const rolloutWorkflow = "rollout-1";
+export const planWorkflow = "plan-1";
 
 export const queueOf = (shard: string): string => `shard-${shard}`;
 
@@ -24,9 +25,11 @@ export interface Work {
   /** The second argument. */
   readonly tick?: number;
   readonly delaySeconds?: number;
+  /** @default id */
+  readonly partition?: string;
 }
 
-export async function enqueueWork(db: Database, { workflow, shard, id, tick, delaySeconds = 0 }: Work): Promise<void> {
+export async function enqueueWork(db: Database, { workflow, shard, id, tick, delaySeconds = 0, partition = id }: Work): Promise<void> {
   await sql`select dbos.enqueue_workflow(
     workflow_name => ${workflow},
     queue_name => ${queueOf(shard)},
@@ -34,7 +37,7 @@ export async function enqueueWork(db: Database, { workflow, shard, id, tick, del
     workflow_id => ${workflowPrefix(id) + randomUUID()},
     app_version => ${applicationVersion},
     application_name => ${applicationName},
-    queue_partition_key => ${id},
+    queue_partition_key => ${partition},
     delay_until_epoch_ms => ${delaySeconds > 0 ? Math.round(Date.now() + delaySeconds * 1_000) : null}
   )`.execute(db);
 }

@@ -40,6 +40,25 @@ export interface Tables extends TenancyTables, FleetTables {
   readonly states: { cluster_id: string; version: number; body: Buffer; created_at: Generated<Date> };
   readonly checkpoints: { cluster_id: string; path: string; part: number; body: Buffer };
   readonly idempotency: { project_id: string; key: Buffer; digest: Buffer; answer: Jsonb<Json>; created_at: Generated<Date> };
+  readonly plans: {
+    id: string;
+    project_id: string;
+    /** That of a new cluster has no row yet. */
+    cluster_id: string;
+    request: Buffer;
+    result: Buffer | null;
+    applied_at: Date | null;
+    /** It was applied, and no run has started since. */
+    awaited: Generated<boolean>;
+    created_at: Generated<Date>;
+  };
+  readonly events: {
+    id: Generated<string>;
+    cluster_id: string;
+    at: Generated<Date>;
+    kind: "started" | "line" | "succeeded" | "failed" | "interrupted";
+    message: string;
+  };
   readonly audit: {
     id: Generated<string>;
     at: Generated<Date>;

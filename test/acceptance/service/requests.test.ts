@@ -91,19 +91,18 @@ describe("bad input", () => {
     expect((await send(await signed(service.url, project.keys.admin, "CreateCluster", {}, { body }))).status).toBe(status);
   });
 
-  it("keeps a tenant's text as text in SQL, JSON and HTML", async () => {
+  it("keeps a tenant's text as text in SQL and JSON", async () => {
     const tags = JSON.parse('{"\'; drop table audit; --": "<b>${x}</b>", "__proto__": "😀"}') as Json;
     await eks.call("TagResource", { resourceArn: cluster.arn, tags });
     expect(Object.entries(await eks.call("ListTagsForResource", { resourceArn: cluster.arn })).sort()).toEqual(Object.entries(tags).sort());
-    const issues = JSON.stringify([{ code: "x", message: "<script>alert(1)</script>" }]);
-    await lab.db.updateTable("resources").set({ issues }).where("name", "=", "workers").execute();
+  });
 
+  it("signs a browser in by a link, once", async () => {
     const link = `${service.url}/console/sign-in/${await createToken(lab.db, "link", (await admin()).id)}`;
     const cookie = String((await fetch(link, { redirect: "manual" })).headers.get("set-cookie"));
     expect(cookie).toMatch(/HttpOnly; SameSite=Lax/);
-    const page = await (await fetch(`${service.url}/console`, { headers: { cookie: String(cookie.split(";")[0]) } })).text();
-    expect(page).toMatch(/<h2>prod<\/h2>.*&lt;script&gt;/);
-    expect([(await fetch(link, { redirect: "manual" })).status, (await fetch(`${service.url}/console`)).status]).toEqual([401, 401]);
+    expect((await fetch(`${service.url}/api/v1/self`, { headers: { cookie: String(cookie.split(";")[0]) } })).status).toBe(200);
+    expect((await fetch(link, { redirect: "manual" })).headers.get("set-cookie")).toBeNull();
   });
 });
 

@@ -20,7 +20,7 @@ export const stateCanary = "canary-in-the-state";
 
 export const fakeRun =
   (folder: string, release = ""): Run =>
-  async (job, { storage, signal, credentials }) => {
+  async (job, { storage, signal, credentials, progress }) => {
     if (job.file) return fakeNetworkRun(folder)(job, { storage, signal, credentials, progress: () => undefined });
     const blocks = [...job.configuration.matchAll(/^resource "(\w+)" "([\w-]+)" \{\n[\s\S]*?^\}/gm)];
     const wanted = new Map(job.destroy ? [] : blocks.map(([text, type, name]) => [`${type}.${name}`, text]));
@@ -58,6 +58,7 @@ export const fakeRun =
         await storage.writeCheckpoints({ complete: false, files: [{ path, offset: 0, text: stateCanary }] });
         appendFileSync(join(folder, "cloud.log"), `${verb} ${cluster} ${address}\n`);
       }
+      progress(`${address}: ${verb} started`);
       while (has("hold", address) && !signal.aborted && !text?.includes('create = "1s"')) await systemClock.sleep(20, signal);
       if (signal.aborted)
         return { applied: true, completed, errors: [{ address, code: "apply-interrupted", message: "Apply interrupted" }] };

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { sources } from "./sources.js";
 
 const mostLines = 400;
-const code = sources(["constructs", "provider", "examples", "test", "cloud-init"], /\.(ts|mjs|py|sh)$/).filter(
+const code = sources(["constructs", "provider", "examples", "test", "cloud-init"], /\.(tsx?|mjs|py|sh)$/).filter(
   ({ path }) => !/\/gen\//.test(path),
 );
 // this file names what it looks for
@@ -21,7 +21,7 @@ it.each([
   ["a catch that hides everything", /catch\s*(\([^)]*\))?\s*\{\s*\}/],
 ])("has no %s", (_what, pattern) => {
   const found = others
-    .filter(({ path }) => /\.ts$/.test(path))
+    .filter(({ path }) => /\.tsx?$/.test(path))
     .flatMap(({ path, text }) =>
       text
         .split("\n")

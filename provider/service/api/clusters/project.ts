@@ -1,11 +1,45 @@
-// What a project's tenants can choose from.
-import { Type } from "@sinclair/typebox";
-import { supportedVersions } from "../../../../constructs/spec/version.js";
+// What a project's tenants can choose from, as the fields of a form.
+import { type Static, type TSchema, Type } from "@sinclair/typebox";
+import { defaultVersion, supportedVersions } from "../../../../constructs/spec/version.js";
+import { offeredAddons } from "../../clusters/catalogue.js";
+import { resolveVersion } from "../../clusters/lifecycle.js";
+import { builtInAddons } from "../../core/configuration.js";
+import { isLocal, type Project } from "../../core/project.js";
 import { inProject } from "../access.js";
-import { route } from "../route.js";
-import { object } from "../schemas.js";
+import { type Answer, route } from "../route.js";
+import { object, oneOf } from "../schemas.js";
+import { AddonSpec, ClusterSpec, fieldsIn, NodeGroupSpec } from "./specs.js";
 
-const Names = Type.Array(Type.String());
+const Field = object(
+  {
+    path: Type.Array(Type.String()),
+    label: Type.String(),
+    description: Type.String(),
+    change: oneOf(["in place", "roll", "replace"], { description: "What a change does. One that would replace the cluster is refused." }),
+    type: oneOf(["string", "integer", "boolean", "array", "object"]),
+    nullable: Type.Boolean(),
+    options: Type.Optional(Type.Array(Type.Union([Type.String(), Type.Number()]))),
+    minimum: Type.Optional(Type.Number()),
+    maximum: Type.Optional(Type.Number()),
+  },
+  { title: "Field" },
+);
+
+function formOf({ settings }: Project, spec: TSchema): readonly Answer<Static<typeof Field>>[] {
+  const offered: Readonly<Record<string, readonly string[]>> = {
+    version: supportedVersions.toReversed(),
+    zones: settings.zones,
+    instance_type: Object.keys(settings.instance_types ?? {}),
+  };
+  const refused = isLocal(settings.cluster) ? ["public_access_cidrs", "disk_size"] : [];
+  return fieldsIn(spec).flatMap(({ path, schema }) => {
+    const [key, value] = [String(path.at(-1)), (schema.anyOf?.[0] ?? schema) as TSchema];
+    const options = offered[key] ?? value.enum ?? value.items?.enum;
+    if (refused.includes(key) || options?.length === 0) return [];
+    const about = { label: schema["x-label"], description: schema.description ?? "", change: schema["x-change"] };
+    return [{ path, ...about, type: value.type, nullable: value !== schema, options, minimum: value.minimum, maximum: value.maximum }];
+  });
+}
 
 export const projectRoutes = [
   route({
@@ -13,12 +47,29 @@ export const projectRoutes = [
     method: "GET",
     path: "/projects/{project}/choices",
     tag: "Clusters",
-    summary: "List the versions, zones and instance types that the project can use",
+    summary: "List the fields, versions, zones, instance types and addons that the project can use",
     access: inProject("read"),
-    answer: object({ versions: Names, zones: Names, instance_types: Names }, { title: "Choices" }),
-    async handle({ who }) {
-      const { zones, instance_types: types = {} } = who.project.settings;
-      return { versions: supportedVersions, zones, instance_types: Object.keys(types) };
+    query: object({ version: Type.Optional(Type.String({ maxLength: 100, description: "The Kubernetes version to list addons for." })) }),
+    answer: object(
+      {
+        cluster: Type.Array(Field),
+        node_group: Type.Array(Field),
+        addon: Type.Array(Field),
+        offerings: Type.Array(object({ name: Type.String(), description: Type.Optional(Type.String()) })),
+        addons: Type.Array(object({ name: Type.String(), versions: Type.Array(Type.String()), default_version: Type.String() })),
+      },
+      { title: "Choices" },
+    ),
+    async handle({ who: { project }, query: { version = defaultVersion } }) {
+      // An older release may have created the cluster with another patch.
+      const addons = offeredAddons(resolveVersion(version.split(".").slice(0, 2).join("."))).filter(
+        ({ name }) => !builtInAddons.includes(name),
+      );
+      return {
+        ...{ cluster: formOf(project, ClusterSpec), node_group: formOf(project, NodeGroupSpec), addon: formOf(project, AddonSpec) },
+        offerings: Object.entries(project.settings.offerings ?? {}).map(([name, { description }]) => ({ name, description })),
+        addons: addons.map(({ name, versions, defaultVersion: usual }) => ({ name, versions, default_version: usual })),
+      };
     },
   }),
 ] as const;

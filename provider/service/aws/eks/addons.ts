@@ -14,7 +14,7 @@ import { arnOf, checkTags, epoch, healthOf, paramsOf, updateView } from "./views
 
 const publisher = "honest-paas";
 
-function offered(name: string, kubernetes: string): OfferedAddon {
+export function offered(name: string, kubernetes: string): OfferedAddon {
   const all = offeredAddons(kubernetes);
   const found = all.find((one) => one.name === name);
   if (!found) throw invalid("addonName", `got ${JSON.stringify(name.slice(0, 100))}. Allowed: ${all.map((one) => one.name).join(", ")}.`);
@@ -22,13 +22,13 @@ function offered(name: string, kubernetes: string): OfferedAddon {
 }
 
 /** EKS writes versions with a "v", and the Terraform AWS provider insists on it. */
-function versionIn({ versions }: Pick<OfferedAddon, "versions">, wanted: string): string {
+export function versionIn({ versions }: Pick<OfferedAddon, "versions">, wanted: string): string {
   const version = wanted.replace(/^v/, "");
   if (versions.includes(version)) return version;
   throw invalid("addonVersion", `got ${JSON.stringify(wanted.slice(0, 100))}. Allowed: ${versions.map((one) => `v${one}`).join(", ")}.`);
 }
 
-function checkValues(name: string, text: string | undefined): string | undefined {
+export function checkValues(name: string, text: string | undefined): string | undefined {
   try {
     if (Object.keys(parseValues(text ?? "")).length > 0 && builtInAddons.includes(name))
       throw invalid("configurationValues", `${name} is part of the cluster, and has no values.`);
