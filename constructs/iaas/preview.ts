@@ -194,8 +194,9 @@ export const preview: Mapping = {
     publicHost: ({ blocks }) => ref(blocks.find((block) => block.kind === "address" && block.side === "public")?.id ?? "", "id"),
   },
   standIn({ type, args, ...resource }) {
-    // A slot's access has the management cluster's key. Any other refers to honest_pki.
-    const shown = type === "honest_hosted_slot" ? { ...args, access: null } : args;
+    // These have the management cluster's key. Any other access refers to honest_pki.
+    const hidden = { honest_hosted_slot: { access: null }, honest_move: { from: null, to: null } }[type];
+    const shown = { ...args, ...hidden };
     return nullResource(type.replace("honest_", ""), { ...resource, args: shown });
   },
 };

@@ -1,6 +1,7 @@
 // The CDKTF app of `honest-paas demo`: like main.ts, but with its settings from the command line.
+import { createHash } from "node:crypto";
 import { App, TerraformStack } from "cdktf";
-import { Cluster, defaultVersion } from "honest-paas";
+import { Cluster, defaultVersion, Shard } from "honest-paas";
 
 const { HONEST_DEMO_NAME: name = "demo", HONEST_DEMO_VERSION: version = defaultVersion } = process.env;
 const controlPlanes = Number(process.env.HONEST_DEMO_CONTROL_PLANES ?? 1) as 1 | 3 | 5;
@@ -9,10 +10,27 @@ const full = Boolean(process.env.HONEST_DEMO_FULL);
 
 const app = new App();
 const stack = new TerraformStack(app, name);
+
+function demoShard(): Shard {
+  const management = new Cluster(stack, `${name}-mgmt`, {
+    // Its machines have the control plane's images only for their own version.
+    version,
+    iaas: { local: { images: ["python", "etcd", "konnectivity-server"] } },
+    // Outside the default ranges, and different for demos of different names.
+    vpcConfig: { cidr: `10.95.${createHash("sha256").update(name).digest()[0]}.0/24` },
+    cloudIntegration: {},
+    onDestroy: { volumes: "delete" },
+    deletionProtection: false,
+    nodeGroups: { members: { scalingConfig: { desiredSize: 1 } } },
+  });
+  return new Shard(stack, "demo-shard", { name: "demo", cluster: management });
+}
+
+const hosted = process.env.HONEST_DEMO_HOSTED ? ({ mode: "hosted", hosted: { shard: demoShard().handle } } as const) : {};
 const cluster = new Cluster(stack, name, {
   version,
   iaas: { local: {} },
-  controlPlane: { replicas: controlPlanes },
+  controlPlane: { replicas: controlPlanes, ...hosted },
   deletionProtection: false,
   ...(full ? { cloudIntegration: {}, onDestroy: { volumes: "delete" } } : {}),
 });

@@ -15,10 +15,17 @@ export interface ListenerSettings {
 
 export function gatewayResources(block: BalancerBlock, context: Context, settings: ListenerSettings): readonly VendorResource[] {
   const tags = labels(context.spec);
-  const member = (pool: string, { name, address, port, gateway }: GatewayBackend): VendorResource => ({
+  const member = (pool: string, poolName: string, { name, address, port, gateway }: GatewayBackend): VendorResource => ({
     type: "openstack_lb_member_v2",
     name: `${pool}-gateway/${name}`,
-    args: present({ name, pool_id: ref(pool, "id"), address, protocol_port: port, subnet_id: gateway.subnetId, tags }),
+    args: present({
+      name: fitName(`${poolName}-${name}`, 63),
+      pool_id: ref(pool, "id"),
+      address,
+      protocol_port: port,
+      subnet_id: gateway.subnetId,
+      tags,
+    }),
   });
   const listeners = gatewayListeners(block).flatMap(({ name: purpose, port, backends }): readonly VendorResource[] => {
     const [id, name] = [`${block.id}-${purpose}`, fitName(`${block.name}-${purpose}`, 63)];
@@ -39,8 +46,8 @@ export function gatewayResources(block: BalancerBlock, context: Context, setting
         args: present({ name, listener_id: ref(listener, "id"), protocol: "TCP", lb_method: "ROUND_ROBIN", tags }),
       },
       { type: "openstack_lb_monitor_v2", name: `${id}-monitor`, args: { name, pool_id: ref(pool, "id"), type: "TCP", ...settings.check } },
-      ...backends.map((backend) => member(pool, backend)),
+      ...backends.map((backend) => member(pool, name, backend)),
     ];
   });
-  return [...apiBackends(block).map((backend) => member(settings.apiPool, backend)), ...listeners];
+  return [...apiBackends(block).map((backend) => member(settings.apiPool, block.name, backend)), ...listeners];
 }

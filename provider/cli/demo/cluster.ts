@@ -8,7 +8,7 @@ import type { KubeObject } from "../../kube/object.js";
 import { describeFailure } from "../../kube/outcome.js";
 import { pullState } from "../state.js";
 import { describeNode, pressuresOf } from "./problems.js";
-import type { Settings } from "./settings.js";
+import { nodeCount, type Settings } from "./settings.js";
 
 export async function openCluster(stack: string, name: string, env: Readonly<Record<string, string | undefined>>): Promise<KubeClient> {
   const access = chooseCluster(clustersIn(await pullState(stack, env)), name, stack);
@@ -78,7 +78,7 @@ export async function nodesReady(
   { note, ...wait }: Pick<Wait, "limitMs" | "signal" | "clock"> & { readonly note: (line: string) => void },
 ): Promise<readonly NodeState[]> {
   const { signal } = wait;
-  const count = wanted.controlPlanes + wanted.workers;
+  const count = nodeCount(wanted);
   const why = () => nodeProblems(client, signal);
   return poll({ ...wait, what: "all nodes to be Ready", why }, async () => {
     const listed = await client.list("v1", "Node", { signal });

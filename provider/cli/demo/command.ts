@@ -30,7 +30,7 @@ export const demo: Command = {
   name: "demo",
   summary: "Create a local Kubernetes cluster with Terraform, using Docker containers as machines, and test it with a workload.",
   details: [
-    "Stages: engine, artefacts, image, init, plan, apply, nodes, workload, and with --full volume, balancer, metrics. Each stage and each node has one line of progress, which is updated in place on a terminal; a pipe gets one line for each change. The first run downloads or builds Kubernetes and a machine image, and caches them.",
+    "Stages: engine, artefacts, image, init, plan, apply, nodes, workload, with --full volume, balancer, metrics, and with --hosted hosted. Each stage and each node has one line of progress, which is updated in place on a terminal; a pipe gets one line for each change. The first run downloads or builds Kubernetes and a machine image, and caches them.",
     "As root on Debian or Ubuntu, the demo installs missing packages (docker.io, iptables, mmdebstrap, a C compiler) and starts the Docker Engine. It uses terraform or tofu 1.8 or newer from PATH. If there is none and Go is installed, it builds OpenTofu from its Go module.",
     `The demo first checks the free disk space for whatever it still has to create: ${formatBytes(sizes.mirror)} in the cache for each Kubernetes version, ${formatBytes(sizes.goBuild)} in Go's build cache if Kubernetes is built from Go modules, and, in Docker's data folder, ${formatBytes(sizes.image)} for the machine image and ${formatBytes(sizes.cluster)} for the cluster. With less, it fails unless you pass --no-space-check.`,
     "You can run the command again at any time: it resumes an interrupted run, or changes nothing. An omitted flag keeps its previous value. A different --version upgrades the cluster with a rolling update.",
@@ -53,6 +53,10 @@ export const demo: Command = {
     {
       name: "full",
       help: "Also install the cloud integration and metrics-server, and show a volume, a load balancer and kubectl top. On an existing cluster it replaces the workers. It stays on until the demo is destroyed.",
+    },
+    {
+      name: "hosted",
+      help: "Run the control plane as pods in a management cluster of two machines, which the demo creates too. --control-planes then counts members. For a new demo only; it stays on until the demo is destroyed.",
     },
     {
       name: "wait",

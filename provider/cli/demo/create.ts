@@ -27,13 +27,14 @@ import { withEarlyWorkload } from "./early-workload.js";
 import { ensureEngine } from "./engine.js";
 import { fullImages, fullStages, showFull } from "./full.js";
 import { engineWarnings, ensureBuilders, hostOf, raiseInotify } from "./host.js";
+import { hostedImages, hostedStages, managementKubeconfig, showHosted } from "./hosted.js";
 import { linkKubectl } from "./kubectl.js";
 import type { Layout } from "./layout.js";
 import { tryMachineProblems } from "./machines.js";
 import { readProgress } from "./mirror-progress.js";
 import { connectFromState, nodesFromState, withNodeProgress } from "./node-progress.js";
 import { ensureTerraform } from "./program.js";
-import { type DemoOptions, defaultWait, readSettings, type Settings, settingsFrom, writeSettings } from "./settings.js";
+import { type DemoOptions, defaultWait, nodeCount, readSettings, type Settings, settingsFrom, writeSettings } from "./settings.js";
 import { requireSpace } from "./space.js";
 import { createStages, type Stage, type Stages, seconds } from "./stages.js";
 import { synthesize } from "./synth.js";
@@ -78,9 +79,12 @@ export async function createDemo(flags: FlagValues, layout: Layout, io: Io, { ma
   const before = readSettings(layout.settings);
   const wanted = settingsFrom(flags, before);
   mkdirSync(layout.folder, { recursive: true, mode: 0o700 });
-  const count = `${wanted.controlPlanes} control plane node${wanted.controlPlanes > 1 ? "s" : ""}, ${wanted.workers} worker${wanted.workers === 1 ? "" : "s"}`;
+  const count = `${wanted.controlPlanes} ${wanted.hosted ? "hosted member" : "control plane node"}${wanted.controlPlanes > 1 ? "s" : ""}, ${wanted.workers} worker${wanted.workers === 1 ? "" : "s"}`;
   print(`honest-paas demo: cluster "${layout.name}", Kubernetes ${wanted.version}, ${count}`);
-  const stages = createStages(wanted.full ? [...names, ...fullStages] : names, { display: displayFor(io, verbose), verbose });
+  const stages = createStages([...names, ...(wanted.full ? fullStages : []), ...(wanted.hosted ? hostedStages : [])], {
+    display: displayFor(io, verbose),
+    verbose,
+  });
   const host = hostOf(mayInstall);
   const { signal, env } = io;
   const parts = components(wanted.version);
@@ -92,7 +96,7 @@ export async function createDemo(flags: FlagValues, layout: Layout, io: Io, { ma
     await space(false);
     const found = await ensureEngine({ env, host, note, signal });
     if (found.engine.host.startsWith("unix:")) raiseInotify(host, note);
-    for (const warning of engineWarnings(found.probe, wanted.controlPlanes + wanted.workers)) note(`warning: ${warning}`);
+    for (const warning of engineWarnings(found.probe, nodeCount(wanted) + (wanted.hosted ? 2 : 0))) note(`warning: ${warning}`);
     const { engineVersion, cgroupVersion } = found.probe;
     return { summary: `Docker ${engineVersion}, cgroup v${cgroupVersion}, ${found.engine.host}`, value: found.engine };
   });
@@ -103,7 +107,8 @@ export async function createDemo(flags: FlagValues, layout: Layout, io: Io, { ma
       const beforeBuild = () => space(true);
       const log = readProgress(note);
       const built = await buildMirror({ versions: [parts], source: "auto", root: cacheRoot(), prepare, beforeBuild, log, signal });
-      if (wanted.full) await mirrorExtraImages(fullImages, { source: "auto", root: cacheRoot(), prepare, beforeBuild, log, signal });
+      const images = [...new Set([...(wanted.full ? fullImages : []), ...(wanted.hosted ? hostedImages : [])])];
+      if (images.length > 0) await mirrorExtraImages(images, { source: "auto", root: cacheRoot(), prepare, beforeBuild, log, signal });
       await linkKubectl({ components: parts, root: cacheRoot(), link: layout.kubectl, note, signal });
       return { summary: `Kubernetes ${wanted.version} in ${built.folder}`, value: undefined };
     });
@@ -133,8 +138,9 @@ export async function createDemo(flags: FlagValues, layout: Layout, io: Io, { ma
         summary: await checkWorkload(client, { image, workers: wanted.workers, limitMs, signal }),
         value: undefined,
       }));
-      writeFileSync(layout.kubeconfig, await kubeconfigText(layout.stack, io), { mode: 0o600 });
-      if (wanted.full) await showFull(stages, client, wanted.controlPlanes + wanted.workers, layout, { limitMs, signal });
+      writeFileSync(layout.kubeconfig, await kubeconfigText(layout.stack, io, wanted.hosted ? layout.name : undefined), { mode: 0o600 });
+      if (wanted.full) await showFull(stages, client, nodeCount(wanted), layout, { limitMs, signal });
+      if (wanted.hosted) await showHosted(stages, layout, io);
     } finally {
       await client.close();
     }
@@ -230,6 +236,7 @@ function usage(layout: Layout, io: Io, wanted: Settings): readonly string[] {
     `  export KUBECONFIG=${shellWord(layout.kubeconfig)}`,
     ...(io.env.DOCKER_HOST ? [`  export DOCKER_HOST=${shellWord(io.env.DOCKER_HOST)}   # for terraform`] : []),
     `  ${existsSync(layout.kubectl) ? relative(io.cwd, layout.kubectl) : "kubectl"} get nodes`,
+    ...(wanted.hosted ? [`Management cluster: KUBECONFIG=${shellWord(managementKubeconfig(layout))}`] : []),
     `Scale it:    ${demo} --workers ${wanted.workers + 1}`,
     `Inspect it:  ${relative(io.cwd, layout.stack)} is an ordinary Terraform stack`,
     `Destroy it:  ${demo} destroy`,

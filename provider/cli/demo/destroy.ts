@@ -11,9 +11,10 @@ import type { Io } from "../command.js";
 import { displayFor } from "./display.js";
 import { existingEngine, stopOwnEngine } from "./engine.js";
 import { hostOf } from "./host.js";
+import { managementName } from "./hosted.js";
 import type { Layout } from "./layout.js";
 import { ensureTerraform } from "./program.js";
-import type { DemoOptions } from "./settings.js";
+import { type DemoOptions, readSettings } from "./settings.js";
 import { createStages } from "./stages.js";
 
 const names = ["terraform", "leftovers", "files"] as const;
@@ -45,9 +46,13 @@ export async function destroyDemo(layout: Layout, io: Io, { mayInstall, verbose 
     });
     await stages.run("leftovers", async () => {
       if (!engine) return { summary: "none", value: undefined };
-      const removed = await engine.withSignal(signal).removeOwned(layout.name);
-      const left = await engine.withSignal(signal).listOwned(layout.name);
-      if (left.length > 0) throw new Error(`the Docker Engine did not remove ${left.map((o) => `${o.type} ${o.name}`).join(", ")}`);
+      const removed = [];
+      // The hosted cluster first, because its load balancer is in the management network.
+      for (const cluster of [layout.name, ...(readSettings(layout.settings)?.hosted ? [managementName(layout.name)] : [])]) {
+        removed.push(...(await engine.withSignal(signal).removeOwned(cluster)));
+        const left = await engine.withSignal(signal).listOwned(cluster);
+        if (left.length > 0) throw new Error(`the Docker Engine did not remove ${left.map((o) => `${o.type} ${o.name}`).join(", ")}`);
+      }
       return { summary: removed.length ? `removed ${removed.map((o) => `${o.type} ${o.name}`).join(", ")}` : "none", value: undefined };
     });
     await stages.run("files", async ({ note }) => {

@@ -12,6 +12,8 @@ export interface Settings {
   readonly version: string;
   /** With the cloud integration and metrics-server. */
   readonly full?: true;
+  /** The control plane runs in a management cluster, and `controlPlanes` counts its members. */
+  readonly hosted?: true;
 }
 
 export interface DemoOptions {
@@ -54,5 +56,12 @@ export function settingsFrom(flags: FlagValues, before: Settings | undefined): S
     );
   const full = has(flags, "full") || base.full === true;
   if (full && workers === 0) throw new UserError("--workers is 0, but the workloads of --full need a worker. Allowed: 1 to 20.");
-  return { controlPlanes, workers, version, ...(full ? { full } : {}) };
+  const hosted = has(flags, "hosted") || base.hosted === true;
+  if (hosted && before && !before.hosted)
+    throw new UserError("--hosted applies to a new demo, and this folder has one with a dedicated control plane. Run demo destroy first.");
+  if (hosted && workers === 0) throw new UserError("--workers is 0, but the test workload of --hosted needs a worker. Allowed: 1 to 20.");
+  return { controlPlanes, workers, version, ...(full ? { full } : {}), ...(hosted ? { hosted } : {}) };
 }
+
+/** How many Nodes the cluster has. */
+export const nodeCount = ({ controlPlanes, workers, hosted }: Settings): number => workers + (hosted ? 0 : controlPlanes);

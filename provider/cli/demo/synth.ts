@@ -20,6 +20,7 @@ export function synthesize(layout: Layout, wanted: Settings, env: Readonly<Recor
         HONEST_DEMO_CONTROL_PLANES: String(wanted.controlPlanes),
         HONEST_DEMO_WORKERS: String(wanted.workers),
         HONEST_DEMO_VERSION: wanted.version,
+        HONEST_DEMO_HOSTED: wanted.hosted ? "1" : "",
         HONEST_DEMO_FULL: wanted.full ? "1" : "",
       },
       stdio: ["ignore", "pipe", "pipe"],

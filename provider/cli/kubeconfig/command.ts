@@ -59,8 +59,8 @@ const pluginEntry = ({ folder, access, user, groups, minutes }: CredentialReques
 });
 
 /** The file as `honest-paas kubeconfig` writes it, for other commands. */
-export async function kubeconfigText(stack: string, io: Io): Promise<string> {
-  const request = await readRequest({ stack: [stack] }, io, "10m");
+export async function kubeconfigText(stack: string, io: Io, cluster?: string): Promise<string> {
+  const request = await readRequest({ stack: [stack], ...(cluster === undefined ? {} : { cluster: [cluster] }) }, io, "10m");
   return toYaml(renderKubeconfig(request.access, request.user, pluginEntry(request)));
 }
 

@@ -63,7 +63,7 @@ export function trialOf(field: string, sample: Sample, cloud: CloudName, replica
 
 /** Objects that hold no data and no address that a client knows. Any other type counts as a loss. */
 const disposable =
-  /security_group|secgroup|hcloud_firewall|aws_iam_|aws_route|aws_nat_gateway|aws_internet_gateway|_router_|_placement_group$|aws_network_acl|target_group_attachment/;
+  /security_group|secgroup|hcloud_firewall|aws_iam_|aws_route|aws_nat_gateway|aws_internet_gateway|_router_|_placement_group$|aws_network_acl|target_group_attachment|lb_member|load_balancer_target/;
 /** The addresses that a NAT gateway or a control plane node uses only for egress. */
 const egressAddress = /^(network-nat.*-address|cp\/.\/address-public)$/;
 const ofMachine = /^(cp\/.|group\/[^/]+\/[^/]+\/\d+)\/(node$|machine(?!-ipv4))/;

@@ -3,6 +3,8 @@
 
 import type { VendorResource } from "../../../constructs/iaas/resource.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
+import { clientOver } from "../../../provider/kube/client.js";
+import { failed } from "../../../provider/kube/outcome.js";
 import { evaluateWhole } from "../../../provider/managed/evaluate.js";
 import { forecast } from "../../../provider/managed/forecast.js";
 import { dependenciesOf, inOrder } from "../../../provider/managed/graph.js";
@@ -13,11 +15,30 @@ import { resolveArgs } from "../../../provider/managed/resolve.js";
 import type { Vendor, VendorOf } from "../../../provider/managed/vendor.js";
 import { loadProvider } from "../../../provider/provider.js";
 import { withoutCaGuard } from "../../../provider/resources/pki/replacement.js";
+import { portOutputs, tenantOf } from "../../../provider/resources/slot/schema.js";
 import type { Diagnostic } from "../../../provider/terraform/framework/diagnostic.js";
 import type { Context } from "../../../provider/terraform/framework/resource.js";
 import { isUnknown, type ObjectValue } from "../../../provider/terraform/framework/value.js";
 import { testContext } from "../context.js";
 import { assignedValue, cloudVendor } from "./cloud-vendor.js";
+
+/** The plans of a hosted control plane ask its management cluster. */
+const unreachable = clientOver(
+  { send: async () => failed({ kind: "unreachable", message: "no cluster runs" }), close: async () => undefined },
+  "",
+);
+
+/** What a slot has once it is created. */
+const slotOutputs = (slot: ObjectValue): ObjectValue => ({
+  ...portOutputs(tenantOf(slot), tenantOf(slot).portSet, {
+    api: 30_000,
+    konnectivity: 30_001,
+    "peer-a": 30_002,
+    "peer-b": 30_003,
+    "peer-c": 30_004,
+  }),
+  ...{ slot: 0, storage_class: null, node_selector: {}, in_sync: true },
+});
 
 async function vendors(): Promise<VendorOf> {
   // The plan of honest_addon would download the samples' charts. Its schema alone decides what replaces it.
@@ -26,7 +47,10 @@ async function vendors(): Promise<VendorOf> {
   );
   const context = withoutCaGuard(testContext());
   // The same for the chart of a pod network, which honest_barrier renders only to validate it.
-  const once: Context["once"] = (key, make) => (key.startsWith("pod-network/") ? (Promise.resolve([]) as never) : context.once(key, make));
+  const once: Context["once"] = (key, make) => {
+    if (key.startsWith("pod-network/")) return Promise.resolve([]) as never;
+    return key.startsWith("cluster/client/") ? (unreachable as never) : context.once(key, make);
+  };
   const own = inProcessVendor(resources, { ...context, once });
   return (type) => (type.startsWith("honest_") ? own : cloudVendor);
 }
@@ -65,7 +89,11 @@ export async function runningCluster(spec: ClusterSpec): Promise<Inventory> {
       key,
       isUnknown(value) ? assignedValue(key, name) : value,
     ]);
-    const attributes: ObjectValue = { ...Object.fromEntries(filled), ...(type === "honest_pki" ? { born: true } : {}) };
+    const attributes: ObjectValue = {
+      ...Object.fromEntries(filled),
+      ...(type === "honest_pki" ? { born: true } : {}),
+      ...(type === "honest_hosted_slot" ? slotOutputs(config) : {}),
+    };
     values.set(name, attributes);
     const schema_version = await vendor.schemaVersion(type);
     const trust = rotating ? { trust: { unreachable: null, rotation: config.rotation, behind: [], oldDocuments: [] } } : {};

@@ -8,6 +8,7 @@ import { accessSamples } from "./access-samples.js";
 import { addonSamples } from "./addon-samples.js";
 import { catalogueSamples } from "./catalogue-samples.js";
 import { controllerSamples } from "./controller-samples.js";
+import { hostedSamples } from "./hosted-samples.js";
 
 /** Values by dotted path; undefined removes a field. */
 export type Patch = Readonly<Record<string, unknown>>;
@@ -239,6 +240,7 @@ export function samplesOn(cloud: CloudName): Samples {
     ...machineSamples("control_plane", values),
     ...groupSamples(values),
     ...catalogueSamples,
+    ...hostedSamples(cloud),
     ...addonSamples(pem),
     ...plain({
       name: "other",

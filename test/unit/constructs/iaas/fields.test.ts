@@ -26,6 +26,8 @@ const everywhere: readonly string[] = [
   ],
   ...["encryption_config", "enabled_cluster_log_types", "audit", "pricing", "autoscaler", "addons", "node_groups.*.autoscaling"],
   ...["certificates", "backup", "mirror", "restore", "deletion_protection", "on_destroy"],
+  // hosted.test.ts has what each cloud refuses of these.
+  ...["mode", "hosted", "move", "adopt"].map((name) => `control_plane.${name}`),
   ...["vpc_config.cidr", "vpc_config.address_offset"],
   ...["replicas", "instance_type", "image", "zones", "etcd_volume.size_gib"].map((name) => `control_plane.${name}`),
   ...["component_flags", "user_data_parts", "drain_timeout_sec", "self_heal"].map((name) => `control_plane.${name}`),
