@@ -1,5 +1,6 @@
 // All commands, in the order of the help.
 
+import { capiCommands } from "./capi.js";
 import type { Command } from "./command.js";
 import { converge } from "./converge/command.js";
 import { demo, demoDestroy } from "./demo/command.js";
@@ -47,6 +48,7 @@ export const commands: readonly Command[] = [
   imageBuild,
   ...serveCommands,
   login,
+  ...capiCommands,
   doctor,
   credential,
   oidcCredential,

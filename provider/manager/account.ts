@@ -15,18 +15,29 @@ export interface AccountTransport extends Transport {
 /** The server ends a watch after this time. One that stays open for longer has lost its connection. */
 const watchSeconds = 240;
 
+/** A bearer token, or a client certificate with its key. Without `ca`, the system's CAs verify the server. */
+export type Credentials = { readonly [Name in "token" | "cert" | "key" | "ca" | "servername"]?: string | undefined };
+
 /** `folder` holds the files token and ca.crt. The kubelet replaces both, so they are read for each request. */
-export function accountTransport(endpoint: string, folder: string): AccountTransport {
+export const accountTransport = (endpoint: string, folder: string): AccountTransport =>
+  credentialTransport(endpoint, () => ({
+    token: readFileSync(join(folder, "token"), "utf8").trim(),
+    ca: readFileSync(join(folder, "ca.crt"), "utf8"),
+  }));
+
+export function credentialTransport(endpoint: string, credentials: () => Credentials): AccountTransport {
   const agent = new Agent({ keepAlive: true, maxFreeSockets: 2 });
   const open = ({ method, path, body, contentType, signal }: HttpRequest): Promise<IncomingMessage> =>
     new Promise((resolve, reject) => {
+      const { token, ...tls } = credentials();
       const headers = {
         accept: "application/json",
-        authorization: `Bearer ${readFileSync(join(folder, "token"), "utf8").trim()}`,
+        ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
         ...(body === undefined ? {} : { "content-type": contentType ?? "application/json" }),
       };
-      const ca = readFileSync(join(folder, "ca.crt"), "utf8");
-      request(endpoint, { method, path, headers, agent, ca, signal }, resolve).on("error", reject).end(body);
+      request(endpoint, { method, path, headers, agent, signal, ...tls }, resolve)
+        .on("error", reject)
+        .end(body);
     });
 
   return {

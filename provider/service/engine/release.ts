@@ -84,7 +84,7 @@ export async function startShardRunner(options: RunnerOptions): Promise<Runner> 
   }
 
   const stop = new AbortController();
-  setMaxListeners(0, stop.signal);
+  setMaxListeners(Number.POSITIVE_INFINITY, stop.signal);
   const schedules = { ...options, shutdown: stop.signal };
   /** Resolves to the seconds until the next step. */
   const step = async (): Promise<number> => {

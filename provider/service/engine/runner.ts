@@ -149,7 +149,7 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
   const id = randomUUID();
   const [shutdown, stopped] = [new AbortController(), new AbortController()];
   // Each loop, run and health check listens.
-  setMaxListeners(0, shutdown.signal, stopped.signal);
+  setMaxListeners(Number.POSITIVE_INFINITY, shutdown.signal, stopped.signal);
   const [running, executing] = [new Set<Promise<unknown>>(), new Set<string>()];
   const heartbeat = async (): Promise<void> => {
     const alive = { alive_until: secondsFromNow(leaseSeconds) };

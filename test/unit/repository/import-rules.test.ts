@@ -135,8 +135,15 @@ const rules: readonly Rule[] = [
     why: "the service has no cloud client: it only runs Terraform",
   },
   {
+    folder: "provider/capi",
+    ours: ["provider/kube/", "provider/manager/account.ts", "provider/manager/feature.ts"],
+    packages: ["aws4fetch", "yaml"],
+    why: "the Cluster API provider is an ordinary client of the service",
+  },
+  {
     folder: "provider/cli",
     ours: [
+      ...["provider/capi/", "provider/manager/account.ts", "provider/manager/loop.ts"],
       "provider/service/",
       ...clients,
       "constructs/spec/",
