@@ -7,7 +7,7 @@ export { NodeGroup } from "./cdktf/node-group.js";
 export type { OidcIssuer } from "./cdktf/oidc-issuer.js";
 export type { OverrideValue } from "./cdktf/override.js";
 export { HonestProvider, type HonestProviderProps } from "./cdktf/provider.js";
-export { Shard, type ShardPriceProps, type ShardProps } from "./cdktf/shard.js";
+export { Shard, type ShardBucketProps, type ShardPriceProps, type ShardProps } from "./cdktf/shard.js";
 export { SpecError } from "./cdktf/spec-error.js";
 export type { ClusterCost } from "./iaas/cost/estimate.js";
 export { type AccessRule, openstackAccessRules, openstackControllerAccessRules } from "./iaas/openstack/access-rules.js";

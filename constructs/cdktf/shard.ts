@@ -30,6 +30,26 @@ export interface ShardPriceProps {
   readonly dedicatedMemberHour: string;
 }
 
+/** A bucket on any S3-compatible server. */
+export interface ShardBucketProps {
+  /** URL at which pods reach the server, such as "https://s3.example.com". */
+  readonly endpoint: string;
+  readonly bucket: string;
+  /** @default - none */
+  readonly prefix?: string | undefined;
+  /** @default "us-east-1" */
+  readonly region?: string | undefined;
+  readonly accessKeyId: string;
+  readonly secretAccessKey: string;
+  /** @default - none: the keys are not temporary */
+  readonly sessionToken?: string | undefined;
+  /**
+   * PEM certificates of the CAs to trust for the server.
+   * @default - the public CAs
+   */
+  readonly ca?: string | undefined;
+}
+
 export interface ShardProps {
   /**
    * 1 to 16 characters of a-z, 0-9 and dashes. A change replaces the shard, which is refused while it has clusters.
@@ -86,6 +106,11 @@ export interface ShardProps {
    * @default - none: usage is measured, but not priced
    */
   readonly pricing?: readonly ShardPriceProps[] | undefined;
+  /**
+   * Where the meter uploads each closed day of usage, unencrypted. Updated in place.
+   * @default - none: all days stay in the management cluster
+   */
+  readonly backupTarget?: { readonly s3: ShardBucketProps } | undefined;
   /**
    * The honest provider to use, if the stack has several.
    * @default - the stack's "honest" provider; created if there is none

@@ -10,6 +10,8 @@ const cache = process.env.HONEST_PAAS_CACHE || join(process.env.XDG_CACHE_HOME |
 // the emulator of AWS and its clients are large, and few tests need them
 const separate = {
   completed_moto: ["moto==5.2.7", "flask==3.1.3", "flask-cors==6.0.5"],
+  // later releases of pyarrow refuse the NumPy that the validator pins
+  "focus_validator.main": ["focus-validator==2.2.1", "pyarrow==21.0.0"],
   aws_clients: ["awscli==1.45.11", "boto3==1.43.11"],
   schemathesis: ["schemathesis==4.32.5"],
 };
@@ -17,10 +19,23 @@ const packages = separate[process.argv[2]] ?? ["pytest==8.4.2", "ruff==0.14.8", 
 const venv = join(cache, "python", packages.join("_"));
 const python = join(venv, "bin/python");
 
-function run(command, args, stdio) {
-  const done = spawnSync(command, args, { cwd: root, stdio });
+// The FOCUS validator needs Python 3.12, and opens its files relative to site-packages.
+const isValidator = process.argv[2] === "focus_validator.main";
+
+function run(command, args, stdio, cwd = root) {
+  const done = spawnSync(command, args, { cwd, stdio });
   if (done.error) throw done.error;
   return done.status ?? 1;
+}
+
+/** From PATH or pyenv, otherwise from conda-forge. */
+function python312(stdio) {
+  const env = { ...process.env, PYENV_VERSION: "3.12" };
+  const found = spawnSync("python3.12", ["-c", "import sys; print(sys.executable)"], { env, encoding: "utf8" });
+  if (found.status === 0) return found.stdout.trim();
+  const prefix = join(cache, "python-3.12");
+  if (!existsSync(join(prefix, "bin/python"))) run("micromamba", ["create", "-q", "-y", "-p", prefix, "-c", "conda-forge", "python=3.12"], stdio);
+  return join(prefix, "bin/python");
 }
 
 if (!existsSync(join(venv, ".ready"))) {
@@ -30,7 +45,8 @@ if (!existsSync(join(venv, ".ready"))) {
   const own = mkdtempSync(`${venv}.`);
   const quiet = ["ignore", process.stderr.fd, process.stderr.fd];
   // Debian ships venv apart from python3; virtualenv is the way round it
-  if (run("python3", ["-m", "venv", own], quiet) !== 0 && run("python3", ["-m", "virtualenv", own], quiet) !== 0) {
+  const base = isValidator ? python312(quiet) : "python3";
+  if (run(base, ["-m", "venv", own], quiet) !== 0 && run(base, ["-m", "virtualenv", own], quiet) !== 0) {
     console.error("python3 cannot make a virtual environment: install python3-venv");
     process.exit(1);
   }
@@ -45,4 +61,4 @@ if (!existsSync(join(venv, ".ready"))) {
     rmSync(own, { recursive: true });
   }
 }
-process.exit(run(python, ["-m", ...process.argv.slice(2)], "inherit"));
+process.exit(run(python, ["-m", ...process.argv.slice(2)], "inherit", isValidator ? join(venv, "lib/python3.12/site-packages") : root));
