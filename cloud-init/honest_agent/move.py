@@ -58,6 +58,8 @@ class Move:
         # by host: whether it answered at the last look
         self.reachable: dict[str, bool] = {}
         self.heard: dict[int, float] = {}
+        # the best round trip to each member that answers: a busy moment is no distance
+        self.nearest: dict[int, Link] = {}
         self.seen: dict[str, float] = {}
         self.record = Record(0, 0, -1)
         self.recorded_at = self.step_since = self.looked = 0.0
@@ -154,7 +156,8 @@ class Move:
         found = {m.id: link for m in members if m.name and (link := self.probe.link(m.url))}
         self.heard = {m.id: now if m.id in found or not m.name else self.heard.get(m.id, now) for m in members}
         self.reachable = {host_of(m.url): m.id in found for m in members}
-        return found
+        self.nearest = {number: min(link, self.nearest.get(number, link)) for number, link in found.items()}
+        return self.nearest
 
     def sample(self, endpoint: Document, others: set[str], wanted: set[str], now: float) -> None:
         for _ in range(SAMPLES):

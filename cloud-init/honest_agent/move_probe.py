@@ -51,7 +51,7 @@ class Probe:
         return self.https(parts.hostname or "", parts.port or 0, parts.hostname or "", self.etcd_files)
 
     def link(self, url: str) -> Link | None:
-        """The best of three round trips, so that a busy moment does not count as distance."""
+        """The best of three round trips."""
         try:
             with self.peer(url) as connection:
                 times = []

@@ -94,12 +94,15 @@ def leave(view: View) -> Step:
 
 def clear(view: View) -> Step | None:
     """Members that block the migration and cannot remove themselves."""
+    voters = [m for m in view.members if not m.learner]
+    # etcd has quorum. If those that answer are too few for it, the probes fail although the members are alive
+    sure = 2 * len([m for m in voters if m.id in view.links]) > len(voters)
     for peer in view.members:
         wanted, lost = peer.url in view.target, peer.id in view.lost
         # a learner that has lost its data can only start again under a new id
         if peer.learner and (not wanted or (lost and peer.name)):
             return Step("remove", peer)
-        if lost and not wanted and not view.hold:
+        if lost and sure and not wanted and not view.hold:
             return Step("remove", peer)
     return None
 

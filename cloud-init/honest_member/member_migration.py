@@ -15,7 +15,7 @@ from honest.shapes import Document
 from member import API_PORT, VOLUME, Duty, Member
 from move import Move
 from move_etcd import LocalEtcd
-from move_probe import SECONDS, Probe
+from move_probe import SECONDS, Probe, directly
 
 # the member ids that this volume was given as a learner, oldest first
 LEARNERS = VOLUME + "/learners.json"
@@ -80,8 +80,15 @@ class PodMove:
         # a machine's etcd accepts only a certificate without names from an address that is not the member's
         nameless = (tls["trusted-ca-file"], tls["client-cert-file"], tls["client-key-file"])
         local = LocalEtcd((etcd.PKI + "ca.crt", etcd.PKI + "peer.crt", etcd.PKI + "peer.key"))
-        probe = Probe(nameless, PKI + "/ca.crt", lambda host, port: member_egress.connect(host, port, SECONDS))
+        probe = Probe(nameless, PKI + "/ca.crt", self.dial)
         self.move = Move(member.peer_url, lambda: member.migration, Pod(member), local, probe)
+
+    def is_sibling(self, host: str) -> bool:
+        return host.endswith(".%s.svc" % self.member.management.namespace)
+
+    def dial(self, host: str, port: int) -> socket.socket:
+        """Root on a control plane machine can give an etcd member any address, so none is dialled from the management network."""
+        return directly(host, port) if self.is_sibling(host) else member_egress.tunnel(host, port, SECONDS)
 
     def notes(self) -> dict[str, str | None]:
         return self.move.notes()
@@ -92,7 +99,7 @@ class PodMove:
             self.reported = self.move.report
             member.report_now.set()
         hosts = hosts_file.peer_hosts(member.migration)
-        etcd.remote = self.move.answering([host for host in hosts if not member_egress.is_direct(host)])
+        etcd.remote = self.move.answering([host for host in hosts if not self.is_sibling(host)])
         self.move.round(now)
         member.migration = json.loads(member.management.data("move").get("request", "{}")) if member.settings["move"] else {}
 

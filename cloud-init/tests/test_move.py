@@ -40,6 +40,7 @@ BACK = {"target": {"u1": "old-a", "u2": "old-b"}}
         ({"leaving": 9}, "claim", ""),
         ({"links": {1: NEAR, 3: NEAR}}, "wait", "old-b cannot be reached"),
         ({"lost": frozenset({2})}, "remove", "old-b"),
+        ({"lost": frozenset({2}), "links": {1: NEAR}}, "wait", "cannot be reached"),
         ({"lost": frozenset({3}), "serving": frozenset()}, "wait", "new-a is not ready"),
         ({"leaving": 1}, "drain", ""),
         ({"leaving": 1, **BACK}, "release", ""),

@@ -1,0 +1,64 @@
+// honest_cluster migrates its control plane, and deletes the old one, in one apply.
+import { afterAll, beforeAll, expect, it } from "vitest";
+import type { Access } from "../../provider/kube/access.js";
+import { type HclProject, hclProject } from "../support/hcl-project.js";
+import { type Management, managementCluster } from "../support/hosted/management.js";
+import { underLoad } from "../support/hosted/migration.js";
+import { shardIn, type TestShard } from "../support/hosted/shard.js";
+import { must } from "../support/user-project.js";
+
+const name = "e2e-move-hcl";
+let management: Management;
+let shard: TestShard;
+let project: HclProject;
+let controlPlane = "control_plane = { replicas = 1 }";
+
+beforeAll(async () => {
+  management = await managementCluster();
+  shard = await shardIn(management, "move-hcl");
+  project = await hclProject(name);
+  project.change("scaling_config = { desired_size = 1 }\n  labels", "scaling_config = { desired_size = 0 }\n  labels");
+  await project.go();
+});
+
+afterAll(async () => {
+  await project?.close();
+  await shard?.close();
+  await management?.close();
+});
+
+/** JSON is an HCL expression. */
+function want(fields: object): void {
+  const next = `control_plane = ${JSON.stringify({ replicas: 1, ...fields })}`;
+  project.change(controlPlane, next);
+  controlPlane = next;
+}
+
+/** Returns Terraform's output. */
+async function applied(): Promise<string> {
+  let output = "";
+  await underLoad((await project.state("honest_cluster.this")).admin_access as Access, async () => {
+    output = (await must(project.terraform("apply", "-input=false", "-auto-approve"))).stdout;
+  });
+  await project.emptyPlan();
+  return output;
+}
+
+const nodes = async (): Promise<string> => (await project.nodes()).map(({ metadata }) => metadata.name).join(" ");
+
+it("migrates to a shard by the steps of its plan, and move may stay in the configuration", async () => {
+  want({ mode: "hosted", hosted: { shard: shard.input }, move: { from: "dedicated" } });
+  const output = await applied();
+  expect(output).toContain(`${name}-move-hcl-a: joins etcd as a learner`);
+  expect(output).toContain(`${name}-cp-a: deleted with its etcd disk`);
+  expect(await nodes()).not.toContain("-cp-a");
+}, 1_200_000);
+
+it("migrates back, and frees its slot", async () => {
+  want({ mode: "dedicated", hosted: { shard: shard.input }, move: { from: "hosted" } });
+  await applied();
+  expect(await nodes()).toContain(`${name}-cp-a`);
+  expect(await management.cluster.kubectl("get", "namespaces", "-o", "name")).not.toContain(name);
+  want({});
+  await applied();
+}, 1_200_000);

@@ -1,0 +1,51 @@
+// A control plane goes from its machines to a shard, to another shard and back, under a writer and a watcher: once with one member and
+// once with three. HONEST_KEEP names a folder that keeps the shards and clusters for the next run.
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type Management, managementCluster } from "../support/hosted/management.js";
+import { accessOf, expectMembers, type Home, migrate, underLoad } from "../support/hosted/migration.js";
+import { shardIn, type TestShard } from "../support/hosted/shard.js";
+import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
+
+const keep = process.env.HONEST_KEEP;
+let management: Management;
+const shards: Record<string, TestShard> = {};
+
+beforeAll(async () => {
+  management = await managementCluster(2);
+  await Promise.all(
+    ["move-east", "move-west"].map(async (name) => (shards[name] = await shardIn(management, name, {}, keep && join(keep, name)))),
+  );
+});
+
+afterAll(async () => {
+  if (keep) return;
+  for (const shard of Object.values(shards)) await shard.close();
+  await management.close();
+});
+
+describe.each([1, 3])("with %i members", (replicas) => {
+  const cluster = workloadCluster(`e2e-move${replicas}`, keep && join(keep, String(replicas)));
+  const home = (name: string): Home => shards[name] ?? null;
+
+  afterAll(() => (keep ? undefined : cluster.destroy()));
+
+  it("is created on machines", async () => {
+    await cluster.change(merged(baseProps, { controlPlane: { replicas }, vpcConfig: { cidr: `10.91.${replicas}.0/24` } }));
+  });
+
+  for (const [from = "", to = ""] of [
+    ["cp", "move-east"],
+    ["move-east", "move-west"],
+    ["move-west", "cp"],
+  ])
+    it(`migrates from ${from} to ${to} without a gap above 2 s`, async () => {
+      const written = await underLoad(accessOf(cluster), () => migrate(cluster, home(from), home(to)));
+      await expectMembers(
+        cluster,
+        [..."abc".slice(0, replicas)].map((letter) => `${cluster.name}-${to}-${letter}`),
+      );
+      await cluster.kubectl("-n", "kube-system", "logs", "daemonset/kube-proxy", "--tail=1");
+      expect(written.longestGapMs).toBeLessThanOrEqual(2_000);
+    }, 1_200_000);
+});

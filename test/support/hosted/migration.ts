@@ -1,0 +1,102 @@
+// What the tests of migrations share: the two configurations of each, and the load under which they run.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "vitest";
+import type { Access } from "../../../provider/kube/access.js";
+import type { KubeClient } from "../../../provider/kube/client.js";
+import type { KubeObject } from "../../../provider/kube/object.js";
+import type { Props, WorkloadCluster } from "../../e2e/workloads/cluster.js";
+import { startWatcher } from "../api-watcher.js";
+import { startWriter, type Written } from "../api-writer.js";
+import { connectTo } from "../skew-watcher.js";
+import type { TestShard } from "./shard.js";
+
+/** A shard, or null for the cluster's own machines. */
+export type Home = TestShard | null;
+
+export const movingProps = (from: Home, to: Home): Props => ({
+  controlPlane: {
+    mode: to ? "hosted" : "dedicated",
+    hosted: { shard: (to ?? from)?.handle },
+    move: { from: from ? "hosted" : "dedicated", shard: from && to ? from.handle : null },
+  },
+});
+
+export const settledProps = (at: Home): Props => ({ controlPlane: { move: null, ...(at ? {} : { hosted: null }) } });
+
+export function accessOf({ project, name }: WorkloadCluster): Access {
+  const { resources } = JSON.parse(readFileSync(join(project.dir, `terraform.${name}.tfstate`), "utf8")) as {
+    resources: readonly { type: string; instances: readonly { attributes: { access: Access } }[] }[];
+  };
+  const access = resources.find(({ type }) => type === "honest_barrier")?.instances[0]?.attributes.access;
+  if (!access) throw new Error(`${name} has no honest_barrier`);
+  return access;
+}
+
+async function listed(client: KubeClient, kind: string): Promise<readonly KubeObject[]> {
+  const found = await client.list("v1", kind);
+  if (!found.ok) throw new Error(found.failure.message);
+  return found.value;
+}
+
+/** The workers, and the containers that run on them. A restart or a replacement changes an id. */
+async function whatRuns(client: KubeClient): Promise<readonly string[]> {
+  const workers = (await listed(client, "Node")).filter(({ metadata }) => metadata.labels?.["honest-paas.dev/pool"] !== "cp");
+  const names = workers.map(({ metadata }) => metadata.name);
+  const containers = (await listed(client, "Pod"))
+    // The agent of a shard that the control plane leaves has to go.
+    .filter(
+      ({ spec, metadata }) =>
+        names.includes((spec as { nodeName: string }).nodeName) && metadata.labels?.["k8s-app"] !== "konnectivity-agent",
+    )
+    .flatMap(({ metadata, status }) =>
+      ((status as { containerStatuses?: { containerID?: string }[] }).containerStatuses ?? []).flatMap(({ containerID }) =>
+        containerID ? [`${metadata.name} ${containerID}`] : [],
+      ),
+    );
+  return [...workers.map(({ metadata }) => `${metadata.name} ${metadata.uid}`), ...containers];
+}
+
+/** Runs `work` under a writer and a watcher. Fails if a confirmed write or its event is lost, or if a worker or one of its pods restarts. */
+export async function underLoad(access: Access, work: () => Promise<void>): Promise<Written> {
+  const client = connectTo(access);
+  try {
+    const before = await whatRuns(client);
+    const watcher = await startWatcher(access);
+    const writer = startWriter(client);
+    const failure = await work().then(
+      () => null,
+      (cause: unknown) => ({ cause }),
+    );
+    const written = await writer.stop();
+    console.log(JSON.stringify(written));
+    const caughtUp = failure ? null : expect.poll(watcher.latest, { timeout: 60_000 }).toBeGreaterThanOrEqual(writer.confirmed());
+    const { numbers, relists } = await Promise.allSettled([caughtUp]).then(watcher.stop);
+    if (failure) throw failure.cause;
+    console.log(`the watcher saw ${numbers.length} events and began again ${relists} times`);
+    expect(written.lost).toEqual([]);
+    expect(written.writes).toBeGreaterThan(10);
+    expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
+    expect(numbers.at(-1)).toBeGreaterThanOrEqual(writer.confirmed());
+    // The watch may have begun after the first writes.
+    if (relists === 0) expect(numbers.length).toBeGreaterThan(written.writes - 10);
+    expect(await whatRuns(client)).toEqual(expect.arrayContaining([...before]));
+    return written;
+  } finally {
+    await client.close();
+  }
+}
+
+/** The names of etcd's members, once `status` finds all of them healthy. */
+export async function expectMembers({ project }: WorkloadCluster, names: readonly string[]): Promise<void> {
+  const members = async () => JSON.parse((await project.tool(["status", "--json"])).stdout).members;
+  await expect.poll(members, { timeout: 120_000, interval: 2_000 }).toMatchObject(names.map((name) => ({ name, state: "answers" })));
+}
+
+/** Both applies of a migration, with an empty plan after each. */
+export async function migrate(cluster: WorkloadCluster, from: Home, to: Home): Promise<void> {
+  await cluster.change(movingProps(from, to));
+  await cluster.expectEmptyPlan();
+  await cluster.change(settledProps(to));
+  await cluster.expectEmptyPlan();
+}
