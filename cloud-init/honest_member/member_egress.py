@@ -60,11 +60,6 @@ def relay(stream: ssl.SSLSocket, far: socket.socket) -> None:
             (far if source is stream else stream).sendall(data)
 
 
-def connect(host: str, port: int, timeout: float = 10) -> socket.socket:
-    """For addresses that the operator or etcd names. For one that a cluster's user may choose, use `tunnel`."""
-    return socket.create_connection((host, port), timeout) if is_direct(host) else tunnel(host, port, timeout)
-
-
 class Tunnelled(http.client.HTTPSConnection):
     def __init__(self, host: str, port: int | None = None, *, timeout: float, context: ssl.SSLContext) -> None:
         super().__init__(host, port, timeout=timeout, context=context)

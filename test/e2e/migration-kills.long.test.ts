@@ -38,7 +38,9 @@ const inNamespace = (...args: string[]): Promise<string> => management.cluster.k
 async function killContainer(container: string): Promise<void> {
   const node = await inNamespace("get", "pod", "member-a-0", "-o", "jsonpath={.spec.nodeName}");
   const find = `crictl ps -q --name '^${container}$' --label io.kubernetes.pod.namespace=${namespace}`;
-  await must(run("docker", ["exec", node, "sh", "-c", `until id=$(${find}) && [ -n "$id" ]; do sleep 0.2; done; crictl stop --timeout 0 $id`]));
+  await must(
+    run("docker", ["exec", node, "sh", "-c", `until id=$(${find}) && [ -n "$id" ]; do sleep 0.2; done; crictl stop --timeout 0 $id`]),
+  );
 }
 
 /** Kills the machine's agent the first time that it logs each step, until it has left etcd. Returns those steps. */

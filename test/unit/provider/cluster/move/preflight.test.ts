@@ -3,7 +3,9 @@ import { migrationBlocker } from "../../../../../provider/cluster/move/preflight
 import { type FactsChange, healthy } from "../../../../support/facts.js";
 
 const heldBy = (holder: string): FactsChange => ({ lease: { holder, drained: false, ageSec: 1 } });
-const rotation = (state: string, waits: string | null = null): FactsChange => ({ nodes: { b: { trust: { number: 1, state, waits, document: true } } } });
+const rotation = (state: string, waits: string | null = null): FactsChange => ({
+  nodes: { b: { trust: { number: 1, state, waits, document: true } } },
+});
 const blocker = (change: FactsChange, hasNode = true) => migrationBlocker({ facts: healthy(change), version: "1.36.3", hasNode });
 
 it.each<[FactsChange, string]>([

@@ -9,7 +9,12 @@ const places: Readonly<Record<string, ObjectValue | null>> = {
   "east to machines": { from: "hosted", from_shard: "east" },
   "machines to west": { shard: "west", from: "dedicated" },
 };
-const barrier = (place: string, more: ObjectValue = {}): ObjectValue => ({ cluster: "demo", version: "1.36.3", control_plane: places[place] ?? null, ...more });
+const barrier = (place: string, more: ObjectValue = {}): ObjectValue => ({
+  cluster: "demo",
+  version: "1.36.3",
+  control_plane: places[place] ?? null,
+  ...more,
+});
 const codes = (holder: string | undefined, proposed: ObjectValue) =>
   migrationRefusals(barrier("machines"), proposed, seenMigration(holder)).map(({ code }) => code);
 

@@ -38,7 +38,9 @@ const holder = () => readLease(client).then((lease) => (lease.ok ? (lease.value?
 async function report(): Promise<void> {
   const { serial, state } = JSON.parse(requests()[0] ?? "{}");
   if (state && states.at(-1) !== state) states.push(state);
-  const move = { "honest-paas.dev/move": JSON.stringify({ serial, step: state === "moving" ? agents.step : state, why: "the learner is slow" }) };
+  const move = {
+    "honest-paas.dev/move": JSON.stringify({ serial, step: state === "moving" ? agents.step : state, why: "the learner is slow" }),
+  };
   const { at } = JSON.parse(dataOf(configMap("honest-paas-requests"))._snapshot ?? "{}");
   const annotations = {
     "honest-paas.dev/move": JSON.stringify({ serial, step: state }),
