@@ -2,6 +2,7 @@
 
 import { honestAddon } from "./resources/addon/resource.js";
 import { honestAddonVersions } from "./resources/addon-versions/data-source.js";
+import { honestAdoption } from "./resources/adoption/resource.js";
 import { honestBarrier } from "./resources/barrier/resource.js";
 import { honestBoot } from "./resources/boot/resource.js";
 import { honestCluster } from "./resources/cluster/resource.js";
@@ -33,7 +34,7 @@ import { version } from "./version.js";
 /** The constructs declare these as Terraform resources; the managed resources run them in process. */
 const own: readonly Resource[] = [
   ...[honestPki, honestBoot, honestNode, machinePool(poolCloud), honestBarrier],
-  ...[honestShard, honestHostedSlot, honestMove, honestHostedControlPlane],
+  ...[honestShard, honestHostedSlot, honestAdoption, honestMove, honestHostedControlPlane],
   ...[honestLocalNetwork, honestLocalDisk, honestLocalMachine, honestLocalBalancer, honestLocalApi, honestLocalImages],
 ].map((resource) => guardedLowLevel(withSpellings(resource)));
 const inProcess: readonly Resource[] = [...own, guardedManaged(honestAddon)];

@@ -75,9 +75,9 @@ function caGenerationOf({ certificates: { rotation } }: ClusterSpec): number {
  * Loopback (for published ports), the host of access.endpoint and the user's names, sorted. A public address that the cloud assigns is
  * not included: clients verify the API's internal DNS name instead.
  */
-export function certNames({ access: { endpoint, cert_names } }: ClusterSpec): readonly string[] {
+export function certNames({ access: { endpoint, cert_names }, control_plane: { adopt } }: ClusterSpec): readonly string[] {
   const hosts = endpoint === null ? [] : [hostOf(endpoint)];
-  return sortedSet(["127.0.0.1", "localhost", ...hosts, ...cert_names]);
+  return sortedSet(["127.0.0.1", "localhost", ...hosts, ...cert_names, ...(adopt?.endpoint_names ?? [])]);
 }
 
 /** The pattern matches any text, because honest_spec reports an invalid URL better than a failing function would. */

@@ -6,6 +6,7 @@ import type { Blueprint, ControlPlane, Member, NodeGroup } from "../blueprint/bl
 import { instanceTypeLabel } from "../blueprint/cloud-labels.js";
 import { issuerUrlOf } from "../blueprint/issuer-flags.js";
 import { compactRoster } from "../blueprint/roster.js";
+import { adoptionOf } from "../spec/adoption.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
 import { computed, hasReference } from "../spec/reference.js";
 import { chosenVersions } from "../spec/rules/components.js";
@@ -49,6 +50,7 @@ export const pki = ({ spec, blueprint: { cluster, endpoint, certificates, protec
     ca_hours: certificates.caHours,
     leaf_lifetime: certificates.lifetime,
     ticket_minutes: certificates.ticketMinutes,
+    import_folder: adoptionOf(spec)?.pki_folder ?? null,
     issuer_url: issuerUrlOf(spec),
     rotation: certificates.rotation && { ...certificates.rotation },
     encryption: spec.encryption_config && { ...encryptionStage(spec) },

@@ -6,6 +6,7 @@ import { balancerId } from "../blueprint/network.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
 import { keyedByPool } from "../spec/original-name.js";
 import { addonResources } from "./addons.js";
+import { adoptionResources } from "./adoption.js";
 import { devicePlugins } from "./catalogue.js";
 import {
   apiPathKinds,
@@ -60,6 +61,7 @@ export function mapCluster(spec: ClusterSpec, blueprint: Blueprint, mapping: Map
       return group.workers.flatMap((member) => [workerBoot(member), workerNode(place, group, member, besides(member))]);
     }),
     ...hosted,
+    ...adoptionResources(place, way),
     ...move,
     // Without control plane nodes, nothing else keeps the API reachable until the pool's machines are deleted.
     ...pools.map(({ pool }) =>

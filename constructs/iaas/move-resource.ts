@@ -1,5 +1,6 @@
 // honest_move, which exists while control_plane.move is set.
 import { type HostedControlPlane, slotId } from "../blueprint/hosted.js";
+import { adoptionName, oldAccess } from "./adoption.js";
 import { access, type Place } from "./honest-resources.js";
 import { type Args, present, ref, type VendorResource } from "./resource.js";
 
@@ -25,7 +26,9 @@ export function moveResources(place: Place, after: readonly string[]): readonly 
   const sideOf = (isTarget: boolean): Args => {
     const hosted = blueprint.hosted.find((one) => one.isTarget === isTarget);
     if (hosted) return inShard(hosted);
-    return move.from === "adopted" ? { kind: "adopted" } : { kind: "dedicated", addresses };
+    return move.from === "adopted"
+      ? { kind: "adopted", addresses: ref(adoptionName, "control_plane_addresses") }
+      : { kind: "dedicated", addresses };
   };
   const args = {
     cluster: blueprint.cluster,
@@ -33,7 +36,7 @@ export function moveResources(place: Place, after: readonly string[]): readonly 
     endpoint_name: blueprint.endpoint.name,
     endpoint_address: blueprint.endpoint.address,
     endpoint_port: blueprint.endpoint.port,
-    access: access(place),
+    access: move.from === "adopted" ? oldAccess(place) : access(place),
     from: sideOf(false),
     to: sideOf(true),
   };

@@ -4,6 +4,7 @@ import type { ClusterSpec } from "./gen/spec.js";
 import type { Problem } from "./problem.js";
 import { addonRules } from "./rules/addons.js";
 import { addressRules } from "./rules/addresses.js";
+import { adoptionRules } from "./rules/adoption.js";
 import { apiServerRules } from "./rules/api-server.js";
 import { autoscalerRules } from "./rules/autoscaling.js";
 import { backupRules } from "./rules/backup.js";
@@ -48,6 +49,7 @@ const rules: readonly ((spec: ClusterSpec) => readonly Problem[])[] = [
   workloadIdentityRules,
   restoreRules,
   hostedRules,
+  adoptionRules,
   subnetRules,
   endpointRules,
   securityRules,

@@ -1,6 +1,7 @@
 // All commands, in the order of the help.
 
 import { capiCommands } from "./capi.js";
+import { adoptCheck } from "./adopt.js";
 import type { Command } from "./command.js";
 import { converge } from "./converge/command.js";
 import { demo, demoDestroy } from "./demo/command.js";
@@ -34,6 +35,7 @@ export const commands: readonly Command[] = [
   upgrade,
   { ...handover, aliases: ["migrate"] },
   handoverState,
+  adoptCheck,
   snapshotList,
   snapshotVerify,
   snapshotRestore,

@@ -799,13 +799,18 @@ export interface MoveProps {
 /** The kubeadm cluster that this cluster continues. Required with move.from "adopted". */
 export interface AdoptProps {
   /**
-   * Path of a copy of /etc/kubernetes/pki from a control plane node, with the CA keys, on the host that runs Terraform.
+   * URL of the old API endpoint, as reached from the host that runs Terraform. Required during the adoption.
    * Effect of a change: in place.
    */
-  readonly pkiFolder: string;
+  readonly endpoint?: string | undefined;
   /**
-   * Host names and IPv4 addresses of the old API endpoint. They are added to the API server's certificate.
+   * Path of a copy of /etc/kubernetes/pki from a control plane node, with the CA keys, on the host that runs Terraform. Required during the adoption, and read only by the first apply.
    * Effect of a change: in place.
+   */
+  readonly pkiFolder?: string | undefined;
+  /**
+   * Host names and IPv4 addresses of the old API endpoint. They are added to the API server's certificate, like access.cert_names.
+   * Effect of a change: roll.
    */
   readonly endpointNames?: readonly string[] | undefined;
 }
@@ -2643,13 +2648,18 @@ export interface MoveInput {
 /** The kubeadm cluster that this cluster continues. Required with move.from "adopted". */
 export interface AdoptInput {
   /**
-   * Path of a copy of /etc/kubernetes/pki from a control plane node, with the CA keys, on the host that runs Terraform.
+   * URL of the old API endpoint, as reached from the host that runs Terraform. Required during the adoption.
    * Effect of a change: in place.
    */
-  readonly pki_folder: string;
+  readonly endpoint?: string | undefined;
   /**
-   * Host names and IPv4 addresses of the old API endpoint. They are added to the API server's certificate.
+   * Path of a copy of /etc/kubernetes/pki from a control plane node, with the CA keys, on the host that runs Terraform. Required during the adoption, and read only by the first apply.
    * Effect of a change: in place.
+   */
+  readonly pki_folder?: string | undefined;
+  /**
+   * Host names and IPv4 addresses of the old API endpoint. They are added to the API server's certificate, like access.cert_names.
+   * Effect of a change: roll.
    */
   readonly endpoint_names?: readonly string[] | undefined;
 }
@@ -4487,13 +4497,18 @@ export interface MoveSpec {
 /** The kubeadm cluster that this cluster continues. Required with move.from "adopted". */
 export interface AdoptSpec {
   /**
-   * Path of a copy of /etc/kubernetes/pki from a control plane node, with the CA keys, on the host that runs Terraform.
+   * URL of the old API endpoint, as reached from the host that runs Terraform. Required during the adoption.
    * Effect of a change: in place.
    */
-  readonly pki_folder: string;
+  readonly endpoint: string | null;
   /**
-   * Host names and IPv4 addresses of the old API endpoint. They are added to the API server's certificate.
+   * Path of a copy of /etc/kubernetes/pki from a control plane node, with the CA keys, on the host that runs Terraform. Required during the adoption, and read only by the first apply.
    * Effect of a change: in place.
+   */
+  readonly pki_folder: string | null;
+  /**
+   * Host names and IPv4 addresses of the old API endpoint. They are added to the API server's certificate, like access.cert_names.
+   * Effect of a change: roll.
    */
   readonly endpoint_names: readonly string[];
 }

@@ -14,7 +14,7 @@ export function addressRules(spec: ClusterSpec): readonly Problem[] {
   ];
 }
 
-function url(text: string | null, path: Problem["path"], schemes: readonly string[]): readonly Problem[] {
+export function url(text: string | null, path: Problem["path"], schemes: readonly string[]): readonly Problem[] {
   if (text === null) return [];
   const parsed = URL.canParse(text) ? new URL(text) : null;
   if (parsed && schemes.includes(parsed.protocol) && !parsed.search && !parsed.hash && !parsed.username) return [];
@@ -31,7 +31,7 @@ function url(text: string | null, path: Problem["path"], schemes: readonly strin
 
 const host = /^(\*\.)?([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
-function certName(text: string, path: Problem["path"]): readonly Problem[] {
+export function certName(text: string, path: Problem["path"]): readonly Problem[] {
   if (/^[\d.]+$/.test(text) ? parseAddress(text) !== null : host.test(text) && text.length <= 253) return [];
   return [
     {

@@ -11,7 +11,20 @@ const defaultAt = (path: Problem["path"]): unknown =>
 export const unused = (path: Problem["path"], value: unknown, why: string, fix: string): readonly Problem[] =>
   value === null || value === defaultAt(path) ? [] : [{ code: "field.unused", path, message: `has no effect: ${why}`, fix }];
 
-export const unusedWarnings = (spec: ClusterSpec): readonly Problem[] => [...podNetwork(spec), ...downloads(spec), ...groups(spec)];
+export const unusedWarnings = (spec: ClusterSpec): readonly Problem[] => [
+  ...podNetwork(spec),
+  ...downloads(spec),
+  ...groups(spec),
+  ...adoption(spec),
+];
+
+function adoption({ control_plane: { adopt, move } }: ClusterSpec): readonly Problem[] {
+  if (adopt === null || move?.from === "adopted") return [];
+  const fix = 'to adopt a cluster, set control_plane.move.from to "adopted"; afterwards, remove it';
+  return (["endpoint", "pki_folder"] as const).flatMap((name) =>
+    unused(["control_plane", "adopt", name], adopt[name], "no adoption is under way", fix),
+  );
+}
 
 function podNetwork({ kubernetes_network_config: { cni }, component_versions, iaas }: ClusterSpec): readonly Problem[] {
   if (cni === "kube-router" || holdsReference(cni)) return [];

@@ -73,7 +73,7 @@ export const migrationFrom = (value: ObjectValue, context: Context): Migration =
 
 /** null while they are unknown. They need neither ports nor addresses, so a plan usually has them. */
 function namesOf(cluster: string | null, { kind, addresses, shard, replicas }: ObjectValue): readonly string[] | null {
-  if (kind === "adopted" && !isObject(addresses)) return ["each adopted control plane node"];
+  if (kind === "adopted") return ["each adopted control plane node"];
   if (kind !== "hosted") return isObject(addresses) ? Object.keys(addresses).sort() : null;
   if (cluster === null || typeof shard !== "string" || typeof replicas !== "number") return null;
   return memberLetters.slice(0, replicas).map((letter) => memberName(cluster, shard, letter));
@@ -81,6 +81,5 @@ function namesOf(cluster: string | null, { kind, addresses, shard, replicas }: O
 
 export function stepsIn(value: ObjectValue): Value {
   const [from, to] = (["from", "to"] as const).map((side) => namesOf(text(value.cluster), sideOf(value, side)));
-  const open = isUnknown(value.hold) || isUnknown(sideOf(value, "from").addresses);
-  return from && to && !open ? migrationSteps(from, to, value.hold === true) : unknown;
+  return from && to && !isUnknown(value.hold) ? migrationSteps(from, to, value.hold === true) : unknown;
 }

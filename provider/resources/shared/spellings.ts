@@ -122,6 +122,7 @@ const trees: Readonly<Record<string, Tree>> = {
   },
   honest_move: { version: kubernetesVersion, access, timeouts },
   honest_hosted_slot: { version: kubernetesVersion, size: choice(["small", "medium", "large"]), access, timeouts },
+  honest_adoption: { version: kubernetesVersion, access, old_access: access, timeouts },
   honest_local_network: { cidr: trimmed, timeouts },
   honest_local_api: { published_address: trimmed, docker_socket: trimmed, timeouts },
   honest_local_disk: { timeouts },
