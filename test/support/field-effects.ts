@@ -80,6 +80,8 @@ const samples = (cloud: CloudName, ca: string, zones: readonly string[]): Json =
   external_gateway: "192.0.2.2",
   "access.endpoint": "https://api.example.org:6443",
   cert_names: ["api.example.org"],
+  endpoint_names: ["old.example.org"],
+  "adopt.endpoint": "https://old.example.org:6443",
   admin_groups: ["admins"],
   oidc: [{ name: "corp", issuer_url: "https://id.example.com", audiences: ["kubernetes"] }],
   role_bindings: [{ group: "corp:dev", cluster_role: "view" }],

@@ -36,6 +36,9 @@ export function hostedSamples(cloud: CloudName): Readonly<Record<string, Sample>
       to: "hosted",
       with: toHosted,
     },
+    "control_plane.adopt.endpoint": { to: "https://192.0.2.10:6443" },
+    "control_plane.adopt.pki_folder": { to: "/pki" },
+    "control_plane.adopt.endpoint_names": { to: ["old.example.com"] },
     // Reverses a migration.
     "control_plane.move.from": { given: toHosted, to: "hosted", with: { "control_plane.mode": "dedicated" } },
   };
