@@ -7,6 +7,7 @@ import { autoscaling } from "./autoscaling.js";
 import { cluster } from "./cluster.js";
 import { fleet } from "./fleet.js";
 import { growth } from "./growth/section.js";
+import { hostedBootstrap } from "./hosted.js";
 import { managedClusters } from "./managed.js";
 import { managedOpenStack } from "./managed-openstack.js";
 import { managerMemory } from "./manager.js";
@@ -40,6 +41,7 @@ export const sections = {
   service: serviceApi,
   "service-create": serviceCreate,
   autoscaling,
+  hosted: hostedBootstrap,
   cluster,
 } as const;
 export type SectionName = keyof typeof sections;

@@ -22,7 +22,12 @@ export interface TestShard {
 const imported = (path: string): string => JSON.stringify(pathToFileURL(resolve(import.meta.dirname, "../../..", path)).href);
 
 /** With `dir`, the state is there, and an earlier run's shard is used again. */
-export async function shardIn(management: Management, name: string, props: ShardProps = {}, dir?: string): Promise<TestShard> {
+export async function shardIn(
+  management: Pick<Management, "cidr" | "attributes">,
+  name: string,
+  props: ShardProps = {},
+  dir?: string,
+): Promise<TestShard> {
   if (dir) mkdirSync(dir, { recursive: true });
   const project = programProject(name, "1.36.3", dir);
   const barrier = management.attributes("honest_barrier");
