@@ -2,7 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { kubeadmServerName } from "../../constructs/spec/adoption.js";
 import { toCamel } from "../../constructs/spec/casing.js";
 import { pinsOf } from "../../constructs/spec/version.js";
@@ -98,7 +98,10 @@ describe.each([
     await oldKubectl("-n", "kube-system", "wait", "--for=condition=Ready", "pod", "-l", "tier=control-plane", "--timeout=3m");
   }, 10 * minutes);
   afterAll(async () => {
+    // After a failed test, the adoption may be unfinished.
+    vi.stubEnv("HONEST_PAAS_LOST", name);
     await project?.destroy();
+    vi.unstubAllEnvs();
     await oldProject.destroy();
     expect([...(await leftovers(name)), ...(await leftovers(`${name}-old`))]).toEqual([]);
   }, 10 * minutes);

@@ -16,6 +16,7 @@ import type { VendorFactory } from "../composite/session.js";
 import { inventoryOf } from "../composite/work.js";
 import { type CaHolder, guardCas } from "../pki/replacement.js";
 import { isObject, text } from "../shared/decode.js";
+import { adoptionRefusal } from "./adopting.js";
 import { isProtected, planCluster, protectedError, wasReady } from "./plan.js";
 import { clusterResourceSchema, clusterTimeouts } from "./schema.js";
 
@@ -49,7 +50,7 @@ const unguarded = (makers: VendorFactory): Resource =>
       key: ({ name }) => String(name),
       owner: ({ name, iaas }) => ({ cluster: String(name), iaas: isObject(iaas) ? iaas : {}, group: null }),
       spec: (state) => parseStoredSpec(plainInputs(clusterInputs, state)).spec ?? null,
-      protection: (prior) => (isProtected(prior) ? [protectedError(prior)] : []),
+      protection: (prior) => [...adoptionRefusal(prior), ...(isProtected(prior) ? [protectedError(prior)] : [])],
     },
     makers,
   );

@@ -3,6 +3,8 @@ import { adoptedLabel } from "../../../../../provider/cluster/adoption/objects.j
 import { connect } from "../../../../../provider/kube/client.js";
 import { writeMarker } from "../../../../../provider/kube/marker.js";
 import { honestAdoption } from "../../../../../provider/resources/adoption/resource.js";
+import { honestCluster } from "../../../../../provider/resources/cluster/resource.js";
+import { createVendorFactory } from "../../../../../provider/resources/composite/session.js";
 import { testClock } from "../../../../support/clock.js";
 import { testContext } from "../../../../support/context.js";
 import { issueTestClient } from "../../../../support/stand-in/certificates.js";
@@ -85,5 +87,14 @@ it("changes nothing in a cluster that it cannot read", async () => {
   expect([state, diagnostics]).toMatchObject([
     null,
     [{ code: "adoption-unreachable", detail: expect.stringContaining(cluster.access.endpoint) }],
+  ]);
+});
+
+it("keeps an unprotected honest_cluster from being recreated during the adoption", async () => {
+  const prior = { name: "demo", deletion_protection: false, control_plane: { move: { from: "adopted" } } };
+  const { state, diagnostics } = await honestCluster(createVendorFactory([])).delete({ prior, private: {} }, testContext());
+  expect([state, diagnostics]).toMatchObject([
+    prior,
+    [{ code: "adoption-unfinished", detail: expect.stringContaining("terraform untaint") }],
   ]);
 });
