@@ -10,6 +10,7 @@ import { isLocal, type Project } from "../core/project.js";
 import { bindAddress } from "../network/addresses.js";
 import { sharedConfig, slotConfig } from "../network/networks.js";
 import type { Database } from "../store/database.js";
+import { limitCreates } from "../tenancy/limits.js";
 
 export interface Placement {
   readonly clusterId: string;
@@ -62,6 +63,7 @@ function gatewayOf(cidr: unknown): string | null {
 
 /** Inserts the cluster's row. */
 export async function place(tx: Database, project: Project, id: string, nextSlug: () => string, tags: Tags): Promise<Placement> {
+  await limitCreates(tx, project);
   // Shards and local ranges are shared by all projects, which the project's own lock does not cover.
   await sql`select pg_advisory_xact_lock(hashtext('honest-paas/placement'))`.execute(tx);
   const network = await sharedConfig(tx, project);

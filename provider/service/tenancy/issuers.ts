@@ -72,6 +72,9 @@ export async function putIssuer(
   if (!existing && all.length >= mostIssuers)
     throw new Refusal("quota", `An organization may have ${mostIssuers} issuers. Delete one first.`);
   const id = existing?.id ?? randomUUID();
+  // Groups that were read in another way must not keep giving roles.
+  if (existing && (existing.client_id !== client_id || existing.groups_claim !== groups_claim || existing.sign_in !== sign_in))
+    await tx.deleteFrom("users").where("issuer_id", "=", id).execute();
   const encrypted = secret === undefined ? {} : { client_secret: secret ? (await vault.open(tx)).encrypt(secretPlace(id), secret) : null };
   const values = { client_id, groups_claim, scopes: [...scopes], sign_in, declared, ...encrypted };
   await tx

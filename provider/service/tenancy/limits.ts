@@ -2,11 +2,25 @@
 import { RateLimiterMemory, RateLimiterRes } from "rate-limiter-flexible";
 import { Refusal } from "../core/errors.js";
 import type { Project } from "../core/project.js";
+import type { Database } from "../store/database.js";
 
 const defaults = { reads: 20, writes: 2 } as const;
 /** Counting over this time allows bursts. */
 const windowSeconds = 20;
 const failuresPerWindow = 20;
+
+/** One project must not fill a shard's queue. Every other request needs a cluster, and a cluster has one run at a time. */
+export async function limitCreates(tx: Database, { id, settings }: Project): Promise<void> {
+  const most = 10 * (settings.rate?.writes ?? defaults.writes);
+  const waiting = tx.selectFrom("resources").where("project_id", "=", id).whereRef("generation", ">", "settled_generation");
+  const creating = waiting.where("kind", "=", "cluster").where("status", "=", "CREATING");
+  const { count } = await creating.select((row) => row.fn.countAll<string>().as("count")).executeTakeFirstOrThrow();
+  if (Number(count) >= most)
+    throw new Refusal(
+      "throttled",
+      `The project has ${count} clusters that are CREATING, which is the limit. Try again when one is active.`,
+    );
+}
 
 export class Limits {
   private readonly byRate = new Map<number, RateLimiterMemory>();

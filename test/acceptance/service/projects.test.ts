@@ -124,6 +124,17 @@ describe("quotas against ten requests at once, through two processes", () => {
     expect(new Set((await v1.call("GET /projects/addresses/addresses")).items.map(({ addresses }) => String(addresses))).size).toBe(3);
   });
 
+  it("lets a project create only so many clusters at once", async () => {
+    const [eks] = clientsOf(await lab.project("quota/busy", { ...inCloud, rate: { writes: 1 } }));
+    const release = lab.set("hold", "busy");
+    expect(await accepted((n) => eks.attempt("CreateCluster", newCluster(`busy${n}`)), 429)).toBe(10);
+    expect(await eks.attempt("CreateCluster", newCluster("more"))).toMatchObject({
+      status: 429,
+      message: expect.stringContaining("10 clusters"),
+    });
+    release();
+  });
+
   it("holds an organization's over its projects", async () => {
     const projects = [await lab.project("shared/one"), await lab.project("shared/two"), await lab.project("shared/three")];
     const clusters = await Promise.all(projects.map((project) => clientsOf(project)[0].cluster("prod")));

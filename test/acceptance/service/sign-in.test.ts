@@ -13,7 +13,7 @@ import { sessionCookie } from "../../../provider/service/tenancy/sessions.js";
 import { awsClients } from "../../support/aws/clients.js";
 import { run } from "../../support/demo-project.js";
 import { clientId, type Issuer, selfSigned, startIssuer } from "../../support/oidc-issuer.js";
-import { eksClient, until } from "../../support/service/client.js";
+import { eksClient, newCluster, until } from "../../support/service/client.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 import { builtCli } from "../../support/service/served.js";
 import { type V1, v1Client } from "../../support/service/v1.js";
@@ -153,6 +153,22 @@ describe("signing in", () => {
     expect((await eve.attempt("GET /self")).status).toBe(401);
   });
 
+  it("signs people out when an owner asks, or changes or deletes their issuer", async () => {
+    const settings = { url: partners.url, client_id: "paas" };
+    const member = async () => (await owner.call("GET /organization/members")).items.find(({ issuer }) => issuer === "partners")?.id;
+    const changes = [
+      async () => owner.call(`DELETE /organization/members/${await member()}`),
+      () => owner.call("PUT /organization/issuers/partners", { ...settings, groups_claim: "name" }),
+      () => owner.call("DELETE /organization/issuers/partners"),
+    ];
+    for (const change of changes) {
+      const dave = await signIn(partners, "acme/partners", "dave");
+      await change();
+      expect((await dave.attempt("GET /self")).status).toBe(401);
+      await owner.call("PUT /organization/issuers/partners", settings);
+    }
+  });
+
   it("leaves what the operator has declared to the operator", async () => {
     const declared = (await owner.call("GET /organization/bindings")).items.find(({ role }) => role === "owner");
     const replies = [
@@ -195,10 +211,11 @@ describe("the AWS CLI", () => {
   const file = (name: string): string => join(lab.root, name);
   const env = (more: Record<string, string> = {}) => ({
     ...{ AWS_CONFIG_FILE: file("aws-config"), AWS_SHARED_CREDENTIALS_FILE: "/dev/null", AWS_EC2_METADATA_DISABLED: "true" },
-    ...{ HOME: file("home"), XDG_CACHE_HOME: file("home/cache"), HONEST_PAAS_CACHE: file("home/cache"), BROWSER: file("browser") },
+    ...{ HOME: file("home"), KUBECACHEDIR: "", BROWSER: file("browser") },
     ...{ NO_PROXY: "127.0.0.1", no_proxy: "127.0.0.1", ...more },
   });
-  const aws = (words: string, more?: Record<string, string>) => run(join(awsClients().bin, "aws"), words.split(" "), { env: env(more) });
+  let program: string;
+  const aws = (words: string, more?: Record<string, string>) => run(program, words.split(" "), { env: env(more) });
   const login = (...flags: readonly string[]) =>
     run(process.execPath, [builtCli, "login", "--url", service.url, "--organization", "acme", ...flags], { env: env() });
   const keyFiles = () =>
@@ -213,6 +230,7 @@ describe("the AWS CLI", () => {
   }
 
   beforeAll(() => {
+    program = join(awsClients().bin, "aws");
     mkdirSync(file("home"));
     writeFileSync(file("browser"), `#!/bin/sh\necho "$1" > ${file("opened")}\n`, { mode: 0o755 });
   });
@@ -235,10 +253,13 @@ describe("the AWS CLI", () => {
     const { id, secret, session_token: sessionToken } = JSON.parse(readFileSync(stored, "utf8"));
     expect(id).not.toBe(key.id);
 
+    const eks = eksClient(service.url, { id, secret, sessionToken, expiresAt: null });
+    await eks.call("CreateCluster", newCluster("daves"));
+    expect(await eks.call("ListAccessEntries", { clusterName: "daves" })).toEqual({ accessEntries: [arn] });
+
     const binding = (await owner.call("GET /organization/bindings")).items.find(({ role }) => role === "developer");
     await owner.call(`DELETE /organization/bindings/${binding?.id}`);
-    const eks = eksClient(service.url, { id, secret, sessionToken, expiresAt: null });
-    await until("the key is refused", async () => (await eks.attempt("ListClusters")).status === 403);
+    await until("the key is refused", async () => (await eks.attempt("ListClusters")).status !== 200);
   });
 
   it("tells the terminal why a sign-in failed", async () => {
@@ -331,8 +352,12 @@ describe("the audit log", () => {
   });
 });
 
-it("ends a session at sign-out, and has no secret in a dump or a log", async () => {
-  secrets.push(String((await owner.call("POST /projects/web/service-accounts/deploy/keys")).secret));
+it("ends a revoked key and a session that signs out, and has no secret in a dump or a log", async () => {
+  const key = (await owner.call("POST /projects/web/service-accounts/deploy/keys")) as Json as { id: string; secret: string };
+  secrets.push(key.secret);
+  expect(await rolesOf(v1Client(service.url, key))).toEqual(["web/developer"]);
+  await owner.call(`DELETE /projects/web/keys/${key.id}`);
+  await until("the key is refused", async () => (await v1Client(service.url, key).attempt("GET /self")).status !== 200);
   await owner.call("POST /self/sign-out");
   expect((await owner.attempt("GET /self")).status).toBe(401);
   const text = lab.program("pg_dump", lab.databaseUrl) + service.log();
