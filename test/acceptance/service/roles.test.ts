@@ -127,7 +127,7 @@ describe("/api/v1", () => {
   const verdict = ({ status, json }: Reply): string =>
     status === 404 && String(json.message).startsWith("No project")
       ? "no project"
-      : status === 401 || status === 403 || status >= 500
+      : [401, 403, 429].includes(status) || status >= 500
         ? String(status)
         : "admitted";
 
