@@ -74,12 +74,12 @@ class Machine:
         # the kubelet would cut the API server's shutdown delay short
         systemctl("stop", "kubelet")
         try:
+            why = retire.stop_components()
+            if why:
+                raise OSError(why)
             move_manifests(MANIFESTS, PARKED)
-            why = retire.stop_components() if os.path.exists(PARKED + "/" + COMPONENTS[0]) else None
         finally:
             systemctl("start", "kubelet")
-        if why:
-            raise OSError(why)
         write(OUT, "drained")
 
     def resume(self) -> None:

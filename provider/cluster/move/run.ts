@@ -50,6 +50,11 @@ export async function migrate(migration: Migration, options: MigrationOptions): 
   const resumed = earlier !== null && (!earlier.finished || earlier.shard === targetOf(migration));
   const serial = await retry("reading the previous request", options, () => nextSerial(client, call));
   if (!serial.ok) return { ...serial, started: resumed };
+  // Under a manager of its own, so that the fields of honest_barrier's apply set stay.
+  const agent = await retry("updating the node agent", options, () =>
+    client.apply(options.agent, { ...call, fieldManager: "honest-paas-move" }),
+  );
+  if (!agent.ok) return { ...agent, started: resumed };
   if (!resumed) {
     const prepared = await prepare(migration, serial.value, earlier === null, options);
     if (!prepared.ok) return { ...prepared, started: false };
@@ -67,8 +72,6 @@ async function prepare(migration: Migration, serial: number, first: boolean, opt
   const member = options.skipSnapshot ? undefined : Object.keys(checked.value?.etcd ?? {}).sort()[0];
   const snapshot = member === undefined ? null : { member, at: new Date(clock.now()).toISOString() };
   const steps: readonly (() => Promise<Outcome<unknown>>)[] = [
-    // Under a manager of its own, so that the fields of honest_barrier's apply set stay.
-    () => retry("updating the node agent", options, () => client.apply(options.agent, { signal, fieldManager: "honest-paas-move" })),
     () => send(migration, "preparing", serial, options),
     async () => (snapshot ? retry("asking for a snapshot", options, () => requestSnapshot(migration, snapshot, signal)) : ok(null)),
     () => awaitPrepared(migration, serial, snapshot, options),

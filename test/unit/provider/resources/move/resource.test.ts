@@ -1,6 +1,6 @@
 // honest_move against a fake API, which serves as the cluster and as its management cluster. The test plays the agents.
-import { afterEach, beforeEach, expect, it } from "vitest";
-import { moveConfigMap, setKeys } from "../../../../../provider/cluster/move/request.js";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { moveConfigMap, setKeys, withdrawFromNodes } from "../../../../../provider/cluster/move/request.js";
 import type { KubeClient } from "../../../../../provider/kube/client.js";
 import { readLease } from "../../../../../provider/kube/lease.js";
 import { configMap, type ObjectKey } from "../../../../../provider/kube/object.js";
@@ -20,13 +20,16 @@ let client: KubeClient;
 let agents: { connects: boolean; snapshotProblem: string | null; step: string };
 let states: string[];
 
-beforeEach(async () => {
+beforeAll(async () => {
   api = await standInCluster();
   client = connectTo(api.access);
-  [agents, states] = [{ connects: true, snapshotProblem: null, step: "done" }, []];
   await client.create({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
 });
-afterEach(async () => {
+beforeEach(async () => {
+  [agents, states] = [{ connects: true, snapshotProblem: null, step: "done" }, []];
+  await withdrawFromNodes(client, {});
+});
+afterAll(async () => {
   await client.close();
   await api.close();
 });
