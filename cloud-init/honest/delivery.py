@@ -121,7 +121,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 def obtain(doc: Document) -> str:
     """The boot stage, or "" when the run's time is over."""
-    others = [a for a in doc["members"].values() if a != doc["address"]] if control_plane(doc) else [doc["endpoint"]["address"]]
+    # the target of a migration has a hosted control plane behind the endpoint, as a worker has
+    own = control_plane(doc) and "joins" not in doc
+    others = [a for a in doc["members"].values() if a != doc["address"]] if own else [doc["endpoint"]["address"]]
     end, listener = time.monotonic() + RUN_SECONDS, None
     while time.monotonic() < end:
         answers = []
@@ -133,7 +135,7 @@ def obtain(doc: Document) -> str:
         works = any(status in (200, 403, 404) for status, _ in answers)
         words = "waiting for terraform apply to deliver the boot stage %s" % doc["boot_stage_sha256"][:12]
         mark("boot stage", False, words + " through the API endpoint")
-        if works or not control_plane(doc):
+        if works or not own:
             # beside a working API server a listener would draw its clients
             if listener:
                 listener.server_close()

@@ -1,7 +1,7 @@
 // honest_move, which exists while control_plane.move is set.
 import { type HostedControlPlane, slotId } from "../blueprint/hosted.js";
 import { adoptionName, oldAccess } from "./adoption.js";
-import { access, type Place } from "./honest-resources.js";
+import { access, bootName, type Place } from "./honest-resources.js";
 import { type Args, present, ref, type VendorResource } from "./resource.js";
 
 export const moveName = "move";
@@ -39,6 +39,9 @@ export function moveResources(place: Place, after: readonly string[]): readonly 
     access: move.from === "adopted" ? oldAccess(place) : access(place),
     from: sideOf(false),
     to: sideOf(true),
+    ...(spec.control_plane.mode === "dedicated"
+      ? { boot_stages: blueprint.controlPlanes.map((one) => ref(bootName(one), "boot_stage")) }
+      : {}),
   };
   return [{ type: "honest_move", name: moveName, args, dependsOn: after }];
 }

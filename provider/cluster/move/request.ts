@@ -49,6 +49,17 @@ export async function withdrawFromNodes(client: KubeClient, call: CallOptions): 
   return lease.ok && lease.value && migrationOf(lease.value.holder) ? freeLease(client, lease.value.holder, call) : lease;
 }
 
+/** Deletes what hosted members that have left wrote into the cluster (honest_member/member_report.py and member_cluster.py). */
+export async function forgetSource({ cluster, client, from, to }: Migration, call: CallOptions): Promise<Outcome<unknown>> {
+  if (from.kind !== "hosted") return ok(null);
+  const reports = configMap("honest-paas-members");
+  if (to.kind === "hosted")
+    return setKeys(client, reports, Object.fromEntries(membersOf(cluster, from).map(({ name }) => [name, null])), call);
+  const deleted = await client.delete(reports, call);
+  const slice = { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice", namespace: "default", name: "kubernetes-hosted" };
+  return deleted.ok ? client.delete(slice, call) : deleted;
+}
+
 /** Agents obey only the highest serial number that any of them has seen, so it must rise even if this host's clock is behind. */
 export async function nextSerial(client: KubeClient, call: CallOptions): Promise<Outcome<number>> {
   const policy = await client.get(policyKey, call);

@@ -8,6 +8,7 @@ import { migrationHolder, migrationOf } from "./lease.js";
 import { type Migration, shardsOf } from "./places.js";
 import { awaitPrepared, checkCluster, requestSnapshot } from "./prepare.js";
 import {
+  forgetSource,
   type MoveReport,
   memberNodesOf,
   moveReports,
@@ -123,6 +124,8 @@ async function move(migration: Migration, serial: number, over: string | undefin
   if (!sent.ok) return sent;
   const ended = await poll(() => progress(migration, serial, options.signal), waitOptions(options, "migrating the control plane"));
   if (!ended.ok || ended.value === "held") return ended;
+  const tidied = await retry("removing the old members' reports", options, () => forgetSource(migration, { signal: options.signal }));
+  if (!tidied.ok) return tidied;
   const told = await send(migration, "done", serial, options);
   return told.ok ? hold(migration, true, held.value, options) : told;
 }

@@ -2,6 +2,7 @@
 import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
 import { agentObject } from "../../cluster/core/agent.js";
 import { readFacts } from "../../cluster/facts/read.js";
+import { whileDelivering } from "../../cluster/membership/boot-delivery.js";
 import { describeTarget, migrationOf } from "../../cluster/move/lease.js";
 import { shardsOf } from "../../cluster/move/places.js";
 import { describeFailure } from "../../kube/outcome.js";
@@ -10,6 +11,7 @@ import type { ApplyRequest, Context, DeleteRequest, Resource, StateResponse } fr
 import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
 import { accessFrom } from "../shared/access.js";
 import { packedAgent } from "../shared/agent.js";
+import { stagesOf } from "../shared/boot-stages.js";
 import { badTimeouts, text, timeoutMs } from "../shared/decode.js";
 import { badTimeout, capital } from "../shared/messages.js";
 import { isLost, isSnapshotSkipped, lostVariable, noSnapshotVariable } from "../shared/overrides.js";
@@ -63,11 +65,15 @@ async function run({ prior, planned }: ApplyRequest, context: Context, verb: "cr
   const state = { ...planned, id: cluster, steps: stepsIn(planned), state: endOf(planned) };
   if (prior && prior.state === state.state && requestOf(prior) === requestOf(planned)) return { state };
   const { migrate } = await import("../../cluster/move/run.js");
-  const result = await migrate(migrationFrom(planned, context), {
+  const migration = migrationFrom(planned, context);
+  const given = Array.isArray(planned.boot_stages) ? planned.boot_stages : [null];
+  const stages = migration.to.kind === "hosted" ? [] : await stagesOf(given, "control-plane");
+  const options = {
     ...operationOptions(context, timeoutMs(planned, verb, moveTimeouts[verb]), { cluster }),
     agent: agentObject(await packedAgent(context)),
     skipSnapshot: isSnapshotSkipped(cluster),
-  });
+  };
+  const result = await whileDelivering(migration.client, stages, context.clock, () => migrate(migration, options));
   if (result.ok) return { state };
   const why = capital(describeFailure(result.failure));
   if (result.started) {

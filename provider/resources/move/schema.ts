@@ -5,6 +5,7 @@ import type { Context } from "../../terraform/framework/resource.js";
 import type { Attribute, Schema } from "../../terraform/framework/schema.js";
 import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
 import { accessAttribute, accessAttributes, accessFrom } from "../shared/access.js";
+import { bootStageAttribute } from "../shared/boot-stages.js";
 import { isObject, text, textMap, timeoutsAttribute } from "../shared/decode.js";
 import { clusterClient } from "../shared/session.js";
 
@@ -42,6 +43,7 @@ export const moveSchema: Schema = {
     access: accessAttribute,
     from: place("The place that the control plane leaves.", '"dedicated", "hosted" or "adopted"'),
     to: place("The place that it migrates to. A change starts another migration.", '"dedicated" or "hosted"'),
+    boot_stages: bootStageAttribute({ list: "string" }, 'With `to.kind` "dedicated": the `boot_stage` of each machine\'s `honest_boot`'),
     hold: {
       ...{ type: "bool", default: false },
       description: "If true, the migration stops when all new members serve, and the old ones stay. Default: false. Updated in place.",
