@@ -2,7 +2,7 @@
 import type { KubeClient } from "../../kube/client.js";
 import { describeKey, type KubeObject, keyOf } from "../../kube/object.js";
 import { type Outcome, ok, withContext } from "../../kube/outcome.js";
-import { done, notYet, poll } from "../../kube/poll.js";
+import { done, isTransient, notYet, poll } from "../../kube/poll.js";
 import { type OperationOptions, waitOptions } from "../membership/operation.js";
 import type { Placement } from "./input.js";
 import { type MemberState, readMembers } from "./observe.js";
@@ -29,7 +29,8 @@ export const retrying = <T>(operation: Operation, what: string, request: () => P
   poll(
     async () => {
       const outcome = await request();
-      return outcome.ok ? ok(done(outcome.value)) : withContext(outcome.failure, what);
+      if (outcome.ok) return ok(done(outcome.value));
+      return isTransient(outcome.failure) ? outcome : withContext(outcome.failure, what);
     },
     waitOptions(operation, what, 5 * 60_000),
   );

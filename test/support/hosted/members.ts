@@ -1,0 +1,131 @@
+// honest_hosted_control_plane called directly, in a namespace like a slot's, and reached at its node port. Without Terraform, a load
+// balancer and machines, a test of the members costs little more than the members.
+import { expect } from "vitest";
+import { hostedNamespace, type MemberLetter, slotServices } from "../../../constructs/spec/hosted-names.js";
+import { podName } from "../../../provider/cluster/hosted/layout.js";
+import { type MemberState, readMembers } from "../../../provider/cluster/hosted/observe.js";
+import type { ShardSettings } from "../../../provider/cluster/shard/settings.js";
+import { namespaceObject, nodePortOf, policyObject, quotaObject, serviceObjects } from "../../../provider/cluster/shard/slot-objects.js";
+import type { Claim } from "../../../provider/cluster/shard/slots.js";
+import type { Access } from "../../../provider/kube/access.js";
+import { connect, type KubeClient } from "../../../provider/kube/client.js";
+import { createPki } from "../../../provider/pki/create.js";
+import { issueClient } from "../../../provider/pki/issue.js";
+import { honestHostedControlPlane as resource } from "../../../provider/resources/hosted-control-plane/resource.js";
+import { proposePlan } from "../../../provider/terraform/framework/plan.js";
+import type { Private } from "../../../provider/terraform/framework/resource.js";
+import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
+import { testContext } from "../context.js";
+import { bundleText, controlPlaneConfig } from "./control-plane-config.js";
+import type { Management } from "./management.js";
+
+export const patiently = { timeout: 420_000, interval: 2_000 };
+
+export interface Members {
+  readonly namespace: string;
+  /** The gateway's address and the API's node port. */
+  readonly access: Access;
+  readonly client: KubeClient;
+  /** Merges `attributes` into the configuration, applies it, and expects an empty plan. */
+  apply(attributes: ObjectValue): Promise<void>;
+  read(): Promise<readonly MemberState[]>;
+  /** Waits until this many members serve, and each reports that many answering voters. */
+  whole(count: number): Promise<void>;
+  /** The named annotation of each member's report. */
+  notes<T>(name: string): Promise<readonly T[]>;
+  /** kubectl in the namespace. */
+  kubectl(...args: string[]): Promise<string>;
+  loseVolumes(...letters: MemberLetter[]): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** Deletes claims and pods. The StatefulSets then create empty ones. */
+export async function loseVolumes(management: Management, namespace: string, letters: readonly MemberLetter[]): Promise<void> {
+  const remove = (kind: string, prefix: string) =>
+    management.cluster.kubectl("-n", namespace, "delete", kind, "--wait=false", ...letters.map((letter) => prefix + podName(letter)));
+  const claims = () => management.cluster.kubectl("-n", namespace, "get", "pvc", "-o", "jsonpath={.items[*].metadata.uid}");
+  const before = (await claims()).split(" ");
+  await remove("pvc", "etcd-");
+  await remove("pod", "");
+  await expect
+    .poll(async () => (await claims()).split(" ").filter((uid) => uid && !before.includes(uid)), patiently)
+    .toHaveLength(letters.length);
+}
+
+export async function membersIn(management: Management, name: string): Promise<Members> {
+  const barrier = management.attributes("honest_barrier");
+  const host = connect(barrier.access as Access, { issue: issueClient });
+  const pki = createPki(name, 87_600);
+  const place = { cluster: name, shard: "test", namespace: hostedNamespace("test", name), portSet: 0 } as const;
+  const { namespace } = place;
+  const kubectl = (...args: string[]) => management.cluster.kubectl("-n", namespace, ...args);
+  const claim = { ...place, uid: pki.uid, moving: false } as unknown as Claim;
+  const shard = { cidr: management.cidr, api_port: 6443, egress_cidrs: [] } as unknown as ShardSettings;
+  await management.cluster.create(
+    namespaceObject(claim),
+    quotaObject(namespace, "small"),
+    policyObject(claim, shard),
+    ...serviceObjects(claim, {}),
+  );
+  const port = nodePortOf(JSON.parse(await kubectl("get", "service", slotServices.api, "-o", "json")));
+  let config = controlPlaneConfig({
+    ...{ cluster: name, shard: place.shard, namespace, management: barrier.access as ObjectValue, volume_gib: 2, born: false },
+    pki: bundleText(pki),
+  });
+  const access: Access = {
+    ...{ endpoint: `https://${Object.values(barrier.members as object)[0]}:${port}`, server_name: String(config.endpoint_name) },
+    ...{ ca_bundle: pki.ca.cert, client_ca_cert: pki.clientCa.cert, client_ca_key: pki.clientCa.key },
+  };
+  const client = connect(access, { issue: issueClient });
+  const context = testContext({ log: (_, message) => process.env.HONEST_VERBOSE && console.log(new Date().toISOString(), message) });
+  let [state, held] = [null as ObjectValue | null, {} as Private];
+
+  async function plan(): Promise<ObjectValue> {
+    if (state) ({ state, private: held = {} } = await resource.read({ state, private: held }, context));
+    const response = await resource.plan?.(
+      { prior: state, config, proposed: proposePlan(resource.schema, config, state), private: held },
+      context,
+    );
+    expect(response?.diagnostics?.filter(({ severity }) => severity === "error")).toEqual([]);
+    return response?.planned ?? {};
+  }
+  async function read(): Promise<readonly MemberState[]> {
+    const found = await readMembers(host, place, {});
+    if (!found.ok) throw new Error(found.failure.message);
+    return found.value;
+  }
+  const notes = async (note: string) =>
+    (await read()).map(({ report }) => JSON.parse(report?.metadata.annotations?.[`honest-paas.dev/${note}`] ?? "{}"));
+
+  return {
+    ...{ namespace, access, client, read, notes, kubectl },
+    async apply(attributes) {
+      config = { ...config, ...attributes };
+      const planned = await plan();
+      const response = await resource.create({ prior: state, planned, config, private: held }, context);
+      expect(response.diagnostics ?? []).toEqual([]);
+      [state, held, config] = [response.state, response.private ?? {}, { ...config, born: true }];
+      expect((await plan()).revision).toBe(state?.revision);
+    },
+    async whole(count) {
+      const voters = async () =>
+        (await notes("etcd")).map(({ members = [] }) => members.map((one: Record<string, boolean>) => one.answers && !one.learner));
+      await expect.poll(async () => (await read()).map(({ unready }) => unready), patiently).toEqual(Array(count).fill(null));
+      await expect.poll(voters, patiently).toEqual(Array(count).fill(Array(count).fill(true)));
+    },
+    loseVolumes: (...letters) => loseVolumes(management, namespace, letters),
+    async close() {
+      await Promise.all([client.close(), host.close()]);
+      const deleted = await resource.delete({ prior: state ?? { ...config, port_set: 0 }, private: held }, context);
+      expect(deleted.diagnostics ?? []).toEqual([]);
+      const volumes = JSON.parse(await kubectl("get", "pv", "-o", "json")).items as {
+        metadata: { name: string };
+        spec: { claimRef?: { namespace: string } };
+      }[];
+      // those of lost claims, which the slot would delete
+      for (const { metadata } of volumes.filter(({ spec }) => spec.claimRef?.namespace === namespace))
+        await kubectl("patch", "pv", metadata.name, "-p", '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}');
+      await kubectl("delete", "namespace", namespace);
+    },
+  };
+}

@@ -1,0 +1,118 @@
+// The order of an apply, against a management cluster in memory whose pods start at the next read.
+import { expect, it } from "vitest";
+import { record } from "../../../../../provider/cluster/facts/node-status.js";
+import { revisionLabel } from "../../../../../provider/cluster/hosted/layout.js";
+import { revisionOf } from "../../../../../provider/cluster/hosted/objects.js";
+import { readMembers } from "../../../../../provider/cluster/hosted/observe.js";
+import { reconcile } from "../../../../../provider/cluster/hosted/reconcile.js";
+import type { KubeClient } from "../../../../../provider/kube/client.js";
+import type { KubeObject, ObjectKey } from "../../../../../provider/kube/object.js";
+import { ok } from "../../../../../provider/kube/outcome.js";
+import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
+import { testClock } from "../../../../support/clock.js";
+import { controlPlaneInputOf, withDefaults } from "../../../../support/hosted/control-plane-config.js";
+
+function management() {
+  const objects = new Map<string, KubeObject>();
+  const [log, unready, clock] = [[] as string[], new Set<string>(), testClock()];
+  const all = (kind: string) => [...objects.values()].filter((object) => object.kind === kind);
+  const put = (object: KubeObject) => objects.set(`${object.kind}/${object.metadata.name}`, object);
+  const settings = () => JSON.parse(atob(String(record(objects.get("Secret/settings")?.data)["settings.json"])));
+  const isBroken = (pod: KubeObject) => unready.has(pod.metadata.name) || JSON.stringify(pod.spec).includes("--v=broken");
+  const remove =
+    (verb: string) =>
+    async ({ kind, name }: ObjectKey) => {
+      if (kind === "Pod" || kind === "StatefulSet") log.push(`${verb} ${name}`);
+      if (kind === "StatefulSet") objects.delete(`Pod/${name}-0`);
+      unready.delete(name);
+      return ok(objects.delete(`${kind}/${name}`));
+    };
+  let asked: unknown = null;
+  const reports = (): KubeObject => {
+    const [at, names] = [new Date(clock.now()).toISOString(), Object.keys(settings().members)];
+    const notes = { etcd: { at, members: names.map((name) => ({ name })) }, snapshots: { asked } };
+    const annotations = Object.fromEntries(Object.entries(notes).map(([name, note]) => [`honest-paas.dev/${name}`, JSON.stringify(note)]));
+    const data = Object.fromEntries(names.map((name) => [name, JSON.stringify({ at, ready: true, annotations })]));
+    return { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "reports" }, data };
+  };
+  const client = {
+    now: clock.now,
+    apply: async (object: KubeObject) => ok(put(object)),
+    get: async ({ kind, name }: ObjectKey) => ok(name === "reports" && objects.size > 0 ? reports() : objects.get(`${kind}/${name}`)),
+    async list(apiVersion: string, kind: string, { labelSelector }: { labelSelector: string }) {
+      if (kind !== "Pod")
+        return ok(all(kind).filter(({ metadata }) => labelSelector !== revisionLabel || metadata.labels?.[revisionLabel]));
+      const pods = all("Pod").map((pod) => ({
+        ...pod,
+        status: { conditions: [{ type: "Ready", status: isBroken(pod) ? "False" : "True" }] },
+      }));
+      for (const { metadata, spec } of all("StatefulSet").filter((set) => !objects.has(`Pod/${set.metadata.name}-0`))) {
+        const { template } = spec as { template: KubeObject };
+        put({ ...template, apiVersion, kind, metadata: { ...template.metadata, name: `${metadata.name}-0` } });
+      }
+      return ok(pods);
+    },
+    async patch(_: ObjectKey, { data }: { data: { _snapshot?: string } }) {
+      if (data._snapshot) [asked] = [{ at: JSON.parse(data._snapshot).at, name: "taken" }, log.push("snapshot")];
+      return ok({});
+    },
+    ...{ delete: remove("delete"), post: remove("evict") },
+  } as unknown as KubeClient;
+
+  async function apply(over: ObjectValue) {
+    log.length = 0;
+    const input = controlPlaneInputOf(over, objects.size > 0 ? withDefaults({}) : null);
+    const members = await readMembers(client, input, {});
+    const options = { clock, deadline: clock.now() + 30_000, signal: new AbortController().signal, log: () => undefined };
+    const outcome = await reconcile(
+      { ...options, client, input, revision: revisionOf(input, {}), skipSnapshot: false },
+      members.ok ? members.value : [],
+    );
+    return [...log, ...(outcome.ok ? [] : [outcome.failure.kind])];
+  }
+  return { apply, unready, settings, secrets: () => all("Secret").length };
+}
+
+const flag = (level: string) => ({ component_flags: { "kube-apiserver.v": level } });
+
+it("ends the permission to bootstrap, and then changes nothing", async () => {
+  const cluster = management();
+  expect([await cluster.apply({}), cluster.settings().may_bootstrap, await cluster.apply({})]).toEqual([[], false, []]);
+});
+
+it("upgrades after a snapshot, by eviction, and deletes the previous keys", async () => {
+  const cluster = management();
+  await cluster.apply({ version: "1.35.8" });
+  expect(await cluster.apply({})).toEqual(["snapshot", "evict member-a-0", "evict member-b-0", "evict member-c-0"]);
+  expect(cluster.secrets()).toBe(2);
+});
+
+it("stops at a member that does not come back, and the corrected apply begins with it", async () => {
+  const cluster = management();
+  await cluster.apply({});
+  expect(await cluster.apply(flag("broken"))).toEqual(["evict member-a-0", "timeout"]);
+  expect(await cluster.apply({})).toEqual(["delete member-a-0"]);
+});
+
+it("restarts a member that is down before any that serves", async () => {
+  const cluster = management();
+  await cluster.apply({});
+  cluster.unready.add("member-c-0");
+  expect(await cluster.apply(flag("2"))).toEqual(["delete member-c-0", "evict member-a-0", "evict member-b-0"]);
+});
+
+it("removes a member that is down before one that the quorum needs", async () => {
+  const cluster = management();
+  await cluster.apply({});
+  cluster.unready.add("member-b-0");
+  expect(await cluster.apply({ replicas: 1 })).toEqual(["delete member-b", "delete member-c"]);
+  expect(Object.keys(cluster.settings().members)).toEqual(["demo-one-a"]);
+});
+
+it("restarts all members at once for a restore, and then forgets the snapshot's URL", async () => {
+  const cluster = management();
+  await cluster.apply({});
+  const restore = { restore: { number: 1, sha256: "0" }, restore_source: { url: "https://a/b", not_after: "" } };
+  expect(await cluster.apply(restore)).toEqual(["delete member-a-0", "delete member-b-0", "delete member-c-0"]);
+  expect(cluster.settings().restore).toBeNull();
+});
