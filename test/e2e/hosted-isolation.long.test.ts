@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { componentImages } from "../../constructs/spec/component-images.js";
 import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
-import { patiently } from "../support/hosted/members.js";
+import { kubectlIn, patiently } from "../support/hosted/members.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { baseProps, merged, type WorkloadCluster, workloadCluster } from "./workloads/cluster.js";
 
@@ -14,7 +14,7 @@ const port = 8443;
 let management: Management;
 let shard: TestShard;
 
-const inNamespace = (tenant: WorkloadCluster, ...args: string[]) => management.cluster.kubectl("-n", namespaceOf(tenant), ...args);
+const inNamespace = (tenant: WorkloadCluster, ...args: string[]) => kubectlIn(management, namespaceOf(tenant), ...args);
 const inAgent = (tenant: WorkloadCluster, code: string) =>
   inNamespace(tenant, "exec", "member-a-0", "-c", "agent", "--", "python3", "-c", code);
 const dial = (address: string) => `import socket; s = socket.socket(); s.settimeout(5); print(s.connect_ex(("${address}", ${port})))`;

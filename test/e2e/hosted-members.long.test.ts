@@ -23,7 +23,7 @@ function withMembers(name: string, attributes: ObjectValue): void {
     members = await membersIn(management, name);
     await members.apply(attributes);
   });
-  afterAll(() => members.close());
+  afterAll(() => members?.close());
 }
 
 /** Returns what the writer saw. */

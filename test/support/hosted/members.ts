@@ -1,9 +1,11 @@
 // honest_hosted_control_plane called directly, in a namespace like a slot's, and reached at its node port. Without Terraform, a load
 // balancer and machines, a test of the members costs little more than the members.
-import { expect } from "vitest";
+import { expect, vi } from "vitest";
 import { hostedNamespace, type MemberLetter, slotServices } from "../../../constructs/spec/hosted-names.js";
 import { podName } from "../../../provider/cluster/hosted/layout.js";
 import { type MemberState, readMembers } from "../../../provider/cluster/hosted/observe.js";
+import { applyAll, retrying } from "../../../provider/cluster/hosted/operation.js";
+import { operationOptions } from "../../../provider/resources/shared/session.js";
 import type { ShardSettings } from "../../../provider/cluster/shard/settings.js";
 import { namespaceObject, nodePortOf, policyObject, quotaObject, serviceObjects } from "../../../provider/cluster/shard/slot-objects.js";
 import type { Claim } from "../../../provider/cluster/shard/slots.js";
@@ -39,11 +41,15 @@ export interface Members {
   close(): Promise<void>;
 }
 
+/** Repeats a call that fails: the management cluster has one API server, which a busy host makes unready for moments. */
+export const kubectlIn = (management: Management, namespace: string, ...args: string[]): Promise<string> =>
+  vi.waitFor(() => management.cluster.kubectl("-n", namespace, ...args), { timeout: 120_000, interval: 3_000 });
+
 /** Deletes claims and pods. The StatefulSets then create empty ones. */
 export async function loseVolumes(management: Management, namespace: string, letters: readonly MemberLetter[]): Promise<void> {
   const remove = (kind: string, prefix: string) =>
-    management.cluster.kubectl("-n", namespace, "delete", kind, "--wait=false", ...letters.map((letter) => prefix + podName(letter)));
-  const claims = () => management.cluster.kubectl("-n", namespace, "get", "pvc", "-o", "jsonpath={.items[*].metadata.uid}");
+    kubectlIn(management, namespace, "delete", kind, "--wait=false", ...letters.map((letter) => prefix + podName(letter)));
+  const claims = () => kubectlIn(management, namespace, "get", "pvc", "-o", "jsonpath={.items[*].metadata.uid}");
   const before = (await claims()).split(" ");
   await remove("pvc", "etcd-");
   await remove("pod", "");
@@ -58,15 +64,13 @@ export async function membersIn(management: Management, name: string): Promise<M
   const pki = createPki(name, 87_600);
   const place = { cluster: name, shard: "test", namespace: hostedNamespace("test", name), portSet: 0 } as const;
   const { namespace } = place;
-  const kubectl = (...args: string[]) => management.cluster.kubectl("-n", namespace, ...args);
+  const kubectl = (...args: string[]) => kubectlIn(management, namespace, ...args);
   const claim = { ...place, uid: pki.uid, moving: false } as unknown as Claim;
   const shard = { cidr: management.cidr, api_port: 6443, egress_cidrs: [] } as unknown as ShardSettings;
-  await management.cluster.create(
-    namespaceObject(claim),
-    quotaObject(namespace, "small"),
-    policyObject(claim, shard),
-    ...serviceObjects(claim, {}),
-  );
+  const context = testContext({ log: (_, message) => process.env.HONEST_VERBOSE && console.log(new Date().toISOString(), message) });
+  const operation = { ...operationOptions(context, 3_600_000, {}), client: host, input: place };
+  const slot = [quotaObject(namespace, "small"), policyObject(claim, shard), ...serviceObjects(claim, {})];
+  for (const objects of [[namespaceObject(claim)], slot]) expect(await applyAll(operation, objects)).toMatchObject({ ok: true });
   const port = nodePortOf(JSON.parse(await kubectl("get", "service", slotServices.api, "-o", "json")));
   let config = controlPlaneConfig({
     ...{ cluster: name, shard: place.shard, namespace, management: barrier.access as ObjectValue, volume_gib: 2, born: false },
@@ -77,7 +81,6 @@ export async function membersIn(management: Management, name: string): Promise<M
     ...{ ca_bundle: pki.ca.cert, client_ca_cert: pki.clientCa.cert, client_ca_key: pki.clientCa.key },
   };
   const client = connect(access, { issue: issueClient });
-  const context = testContext({ log: (_, message) => process.env.HONEST_VERBOSE && console.log(new Date().toISOString(), message) });
   let [state, held] = [null as ObjectValue | null, {} as Private];
 
   async function plan(): Promise<ObjectValue> {
@@ -90,7 +93,7 @@ export async function membersIn(management: Management, name: string): Promise<M
     return response?.planned ?? {};
   }
   async function read(): Promise<readonly MemberState[]> {
-    const found = await readMembers(host, place, {});
+    const found = await retrying(operation, "reading the members", () => readMembers(host, place, {}));
     if (!found.ok) throw new Error(found.failure.message);
     return found.value;
   }
