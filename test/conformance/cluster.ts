@@ -7,6 +7,7 @@ import { pipeline } from "node:stream/promises";
 import { UserError } from "../../provider/base/user-error.js";
 import type { Io } from "../../provider/cli/command.js";
 import { layoutOf as demoLayoutOf } from "../../provider/cli/demo/layout.js";
+import { readSettings } from "../../provider/cli/demo/settings.js";
 import { clusterLabel, kindLabel } from "../../provider/clouds/local/labels.js";
 import { imageArchive } from "../../provider/mirror/image-archive.js";
 import type { MirroredImage } from "../../provider/mirror/oci.js";
@@ -14,6 +15,7 @@ import { runProgram } from "../../provider/mirror/program.js";
 import { type ServedMirror, serveMirror } from "../../provider/mirror/serve.js";
 import { registryHost } from "./images.js";
 import type { Layout } from "./layout.js";
+import type { Options } from "./options.js";
 
 const name = "conformance";
 const demoEnv = { HONEST_DEMO_NAME: name };
@@ -37,11 +39,18 @@ async function demo(layout: Layout, args: readonly string[], signal?: AbortSigna
 }
 
 /** Creates the cluster, or checks the one that an earlier run kept. */
-export async function ensureCluster(layout: Layout, version: string, signal: AbortSignal): Promise<Access> {
-  await demo(layout, ["--control-planes", "1", "--workers", "2", "--version", version], signal);
-  const { stack, folder, kubectl } = demoLayoutOf(layout.cluster, demoEnv);
+export async function ensureCluster(layout: Layout, { components, hosted }: Options, signal: AbortSignal): Promise<Access> {
+  const { stack, folder, kubectl, settings } = demoLayoutOf(layout.cluster, demoEnv);
+  const kept = readSettings(settings);
+  if (kept && Boolean(kept.hosted) !== hosted)
+    throw new UserError(`The kept cluster is ${hosted ? "dedicated" : "hosted"}. Delete it first: npm run conformance -- --destroy`);
+  const shape = ["--control-planes", "1", "--workers", "2", ...(hosted ? ["--hosted"] : [])];
+  await demo(layout, [...shape, "--version", components.kubernetes], signal);
   // The default kubeconfig reads the Terraform state for every kubectl call, and the tests make thousands.
-  const text = await runProgram(process.execPath, [cli, "kubeconfig", "--embed", "--ttl", "24h"], { cwd: stack, signal });
+  const text = await runProgram(process.execPath, [cli, "kubeconfig", "--cluster", name, "--embed", "--ttl", "24h"], {
+    cwd: stack,
+    signal,
+  });
   const kubeconfig = resolve(folder, "kubeconfig-embedded");
   await writeFile(kubeconfig, text, { mode: 0o600 });
   // left by an interrupted run; their pods would take the room that the scheduling tests count on

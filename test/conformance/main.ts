@@ -18,7 +18,7 @@ const command: Command = {
   flags,
   run(values, io) {
     const options = readOptions(values);
-    const layout = layoutOf(cacheRoot(), options.components.kubernetes);
+    const layout = layoutOf(cacheRoot(), options.components.kubernetes, options.hosted);
     const waiting = (): void => io.say("Waiting for another conformance run to end.");
     return withLock(layout.lock, waiting, io.signal, () => runConformance(layout, options, io));
   },

@@ -9,6 +9,7 @@ const defaultProcs = 16;
 
 export const flags: readonly Flag[] = [
   { name: "version", value: "VERSION", help: `Kubernetes version of the cluster and the tests. Default ${defaultVersion}.` },
+  { name: "hosted", help: "Test a cluster with a hosted control plane. It has results of its own." },
   { name: "focus", value: "REGEX", help: "Run only the conformance tests whose names match." },
   { name: "only", value: "parallel|serial", help: "Run only one of the two phases." },
   {
@@ -24,6 +25,7 @@ export const flags: readonly Flag[] = [
 
 export interface Options {
   readonly components: Components;
+  readonly hosted: boolean;
   readonly focus: RegExp | undefined;
   readonly only: Phase | undefined;
   readonly procs: number;
@@ -52,6 +54,7 @@ export function readOptions(values: FlagValues): Options {
   if (destroy && Object.keys(values).length > 1) throw new UserError("--destroy takes no other flag. Run it on its own.");
   return {
     components,
+    hosted: has(values, "hosted"),
     focus: parseFocus(first(values, "focus")),
     only,
     procs: wholeNumber(values, "procs", { min: 1, max: 64, otherwise: defaultProcs }),

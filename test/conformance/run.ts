@@ -29,7 +29,7 @@ async function runTests(
   images: readonly MirroredImage[],
   io: Io,
 ): Promise<boolean> {
-  const access = await ensureCluster(layout, options.components.kubernetes, io.signal);
+  const access = await ensureCluster(layout, options, io.signal);
   const nodes = await listNodes(io.signal);
   await Promise.all(nodes.map((node) => importImages(node, images, io)));
   const registry = await serveImages(layout, nodes, io.signal);
