@@ -8,16 +8,18 @@ from __future__ import annotations
 
 import http.client
 import json
+import time
 
 import etcd
 import member_migration
 import member_volume as volume
 from honest import disk, peer
-from honest.host import Waiting, now, write
+from honest.host import StageError, Waiting, now, write
 from honest.shapes import Document
 from member import AGENT_PORT, CONFIG, Member
 
 ETCD_CONFIG = CONFIG + "/etcd.json"
+RETRY_SECONDS = 20
 LOST = (
     "its volume is empty, no member with data answers, and the cluster was already bootstrapped. "
     "If all volumes are lost, run honest-paas snapshot restore"
@@ -94,6 +96,19 @@ def start_blocker(member: Member) -> str | None:
     return None
 
 
+def unpack(member: Member) -> None:
+    target = json.loads(member.settings["objects"]["honest-paas-policy"]["backup"])["target"] or {}
+    try:
+        volume.unpack(member.doc, member.settings["restore"], target.get("ca"))
+    except StageError as cause:
+        # each attempt downloads the whole snapshot
+        member.waiting = str(cause)
+        member.report_now.set()
+        print("cannot restore: %s" % cause, flush=True)
+        time.sleep(RETRY_SECONDS)
+        raise
+
+
 def start_cluster(member: Member, identity: Document) -> bool:
     """False if another volume has done it before."""
     doc, number = member.doc, member.doc["etcd"]["number"]
@@ -103,7 +118,7 @@ def start_cluster(member: Member, identity: Document) -> bool:
     if (record.get("data") or {}).get(key) not in (None, identity["nonce"]):
         return False
     if number:
-        volume.unpack(doc, member.settings["restore"])
+        unpack(member)
     nonce = volume.set_aside(doc)
     # with the version, the write fails if anything was recorded meanwhile
     claim = {"metadata": {"resourceVersion": record["metadata"]["resourceVersion"]}, "data": {key: nonce}}

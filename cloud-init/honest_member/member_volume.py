@@ -60,12 +60,12 @@ def set_aside(doc: Document) -> str:
     return str(read_json(disk.IDENTITY)["nonce"])
 
 
-def unpack(doc: Document, source: Document) -> None:
+def unpack(doc: Document, source: Document, ca: str | None) -> None:
     """Downloads and checks the snapshot, and turns it into the data of a cluster of one beside the present data."""
     target, plain = restore.unpacked(doc), restore.FILE
     if os.path.isdir(target):
         return
-    restore.fetch(doc, source["url"], doc["restore_sha256"])
+    restore.fetch({"mirror": {"ca": ca}}, source["url"], doc["restore_sha256"])
     with open(plain, "rb") as file:
         encrypted = file.read(len(restore.MAGIC)) == restore.MAGIC
     if encrypted != bool(source["passphrase"]):

@@ -82,7 +82,7 @@ async function measureIn(management: ProgramProject, { rounds = 5, say, signal }
   await management.synth({
     iaas: { local: { images: ["python", "etcd", "konnectivity-server"] } },
     ...{ vpcConfig: { cidr }, cloudIntegration: {}, onDestroy: { volumes: "delete" }, deletionProtection: false },
-    nodeGroups: { members: { scalingConfig: { desiredSize: 1 } } },
+    nodeGroups: { members: { scalingConfig: { desiredSize: 1 }, componentFlags: { "kubelet.node-status-update-frequency": "1s" } } },
   });
   await management.apply();
   const state = JSON.parse((await management.terraform(["state", "pull"])).stdout) as State;

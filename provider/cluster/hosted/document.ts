@@ -99,7 +99,7 @@ export function memberDocument(input: PodInput, agent: string): object {
   return {
     // As in a machine's boot document, for the duties that both run.
     ...{ schema: 1, generation: bootGeneration, version: input.version, cluster: { name: input.cluster, uid: pki.uid } },
-    ...{ node: { role: "control-plane" }, endpoint: { name: input.endpointName, port: memberPorts.api }, mirror: {} },
+    ...{ node: { role: "control-plane" }, endpoint: { name: input.endpointName, port: memberPorts.api } },
     network: { pod_cidr: input.podCidr, service_cidr: input.serviceCidr },
     runtime: { etcd: componentImages.etcd.split(":v").at(-1) },
     etcd: { number: input.restore?.number ?? 0, config: etcdConfig(input) },

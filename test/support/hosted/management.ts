@@ -34,7 +34,9 @@ export async function managementCluster(workers = 1): Promise<Management> {
       cloudIntegration: {},
       onDestroy: { volumes: "delete" },
       controlPlane: { replicas: 1 },
-      nodeGroups: { general: { scalingConfig: { desiredSize: workers } } },
+      nodeGroups: {
+        general: { scalingConfig: { desiredSize: workers }, componentFlags: { "kubelet.node-status-update-frequency": "1s" } },
+      },
     });
     // the first call writes the kubeconfig
     await cluster.kubectl("get", "nodes");

@@ -5,7 +5,6 @@ import { hostedNamespace, type MemberLetter, slotServices } from "../../../const
 import { podName } from "../../../provider/cluster/hosted/layout.js";
 import { type MemberState, readMembers } from "../../../provider/cluster/hosted/observe.js";
 import { applyAll, retrying } from "../../../provider/cluster/hosted/operation.js";
-import { operationOptions } from "../../../provider/resources/shared/session.js";
 import type { ShardSettings } from "../../../provider/cluster/shard/settings.js";
 import { namespaceObject, nodePortOf, policyObject, quotaObject, serviceObjects } from "../../../provider/cluster/shard/slot-objects.js";
 import type { Claim } from "../../../provider/cluster/shard/slots.js";
@@ -14,6 +13,7 @@ import { connect, type KubeClient } from "../../../provider/kube/client.js";
 import { createPki } from "../../../provider/pki/create.js";
 import { issueClient } from "../../../provider/pki/issue.js";
 import { honestHostedControlPlane as resource } from "../../../provider/resources/hosted-control-plane/resource.js";
+import { operationOptions } from "../../../provider/resources/shared/session.js";
 import { proposePlan } from "../../../provider/terraform/framework/plan.js";
 import type { Private } from "../../../provider/terraform/framework/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
