@@ -33,7 +33,7 @@ export async function enroll({ db, shard, driftSeconds }: Schedules): Promise<vo
   await sql`insert into checks (cluster_id, drift_due)
     select r.id, now() + make_interval(secs => random() * ${driftSeconds}) from resources r join clusters c on c.id = r.id
     where c.shard = ${shard} and c.detached_at is null and r.applied is not null and r.status <> 'DELETING'
-      and not exists (select from checks k where k.cluster_id = r.id)
+      and exists (select from states s where s.cluster_id = r.id) and not exists (select from checks k where k.cluster_id = r.id)
     on conflict do nothing`.execute(db);
 }
 

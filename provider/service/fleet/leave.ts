@@ -2,6 +2,7 @@
 import { sql } from "kysely";
 import { endUsage } from "../billing/intervals.js";
 import type { Change } from "../clusters/change.js";
+import { withoutSecrets } from "../clusters/redact.js";
 import { addressOf, renderConfiguration } from "../core/configuration.js";
 import { Refusal } from "../core/errors.js";
 import { isDetached } from "../core/maintenance.js";
@@ -32,17 +33,19 @@ export async function exportCluster(change: Change, vault: Vault, cluster: Resou
   const busy = [cluster, ...parts].find(isPending);
   if (busy)
     throw new Refusal("conflict", `A change of the ${kindNames[busy.kind]} ${busy.name} is in progress. Try again when it has finished.`);
-  const configuration = { "main.tf": renderConfiguration(cluster, parts) };
   const withheld = stateWithheld(change, cluster);
   if (withheld)
-    return { files: configuration, notes: [`There is no state, because ${withheld}. Create a new cluster, and restore an etcd snapshot.`] };
+    return {
+      files: { "main.tf": renderConfiguration(withoutSecrets(cluster), parts.map(withoutSecrets)) },
+      notes: [`There is no state, because ${withheld}. Create a new cluster, and move the workloads to it.`],
+    };
 
   const state = await readState(tx, { clusterId: cluster.id, cipher: await vault.cipher(tx, project.id) });
   const network = await exportNetwork(tx, vault, project.id);
   const differing = [cluster, ...parts].filter((one) => addressOf(one) !== null && (one.status !== "ACTIVE" || one.drift));
   return {
     files: {
-      ...configuration,
+      "main.tf": renderConfiguration(cluster, parts),
       ...(state === null ? {} : { "terraform.tfstate": state }),
       ...(network ? { "network/main.tf.json": network.configuration, "network/terraform.tfstate": network.state } : {}),
     },

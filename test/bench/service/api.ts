@@ -48,6 +48,8 @@ async function populated(count: number, undo: (() => Promise<unknown>)[]) {
     select case kind when 'cluster' then copies.id else gen_random_uuid() end, project_id, copies.id, kind,
       case kind when 'cluster' then 'c' || n else name end, slug, config, applied, status, generation, settled_generation, excluded, outputs
     from copies, resources`.execute(lab.db);
+  // Runners check no cluster without a state, and these have no API to check.
+  await sql`truncate states, checks`.execute(lab.db);
   await sql`vacuum analyze`.execute(lab.db);
   const size = sql<{ bytes: number }>`select (pg_total_relation_size('resources') + pg_total_relation_size('clusters'))::float8 as bytes`;
   const served = await serve(["--database-url", lab.databaseUrl, "--key-file", lab.keyFile]);

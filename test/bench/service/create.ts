@@ -2,7 +2,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { systemClock } from "../../../provider/base/clock.js";
-import { renderConfiguration } from "../../../provider/service/core/configuration.js";
+import type { Access } from "../../../provider/kube/access.js";
+import { clusterAddress, renderConfiguration } from "../../../provider/service/core/configuration.js";
+import type { Resource } from "../../../provider/service/core/model.js";
+import { stateEntries } from "../../../provider/service/core/state.js";
+import { probeCluster } from "../../../provider/service/fleet/probe.js";
+import { readState } from "../../../provider/service/store/states.js";
 import { type Eks, eksClient, newCluster } from "../../support/service/client.js";
 import { removeClusters } from "../../support/service/docker.js";
 import { type Lab, startLab } from "../../support/service/lab.js";
@@ -18,6 +23,9 @@ export interface ServiceCreate {
   readonly ratio: Figures;
   /** CPU seconds of the runner, Terraform and the provider. */
   readonly cpu: Figures;
+  /** CPU seconds of a drift check, and of the request of a health check. */
+  readonly drift: Figures;
+  readonly health: Figures;
   /** One version, compressed and encrypted. */
   readonly stateBytes: number;
 }
@@ -45,12 +53,35 @@ function cpuSeconds({ child }: Served): number {
   return ticks.reduce((sum, one) => sum + Number(one), 0) / 100;
 }
 
+async function checkCosts({ db, vault }: Lab, served: Served, { id, project_id }: Resource, signal: AbortSignal) {
+  const [before, due] = [
+    cpuSeconds(served),
+    db
+      .updateTable("checks")
+      .set({ drift_due: new Date(0), drift_at: null })
+      .returning("cluster_id"),
+  ];
+  while (!(await due.executeTakeFirst())) await systemClock.sleep(250, signal);
+  const done = db.selectFrom("checks").select("cluster_id").where("drift_at", "is not", null);
+  while (!signal.aborted && !(await done.executeTakeFirst())) await systemClock.sleep(250, signal);
+  const drift = cpuSeconds(served) - before;
+
+  const state = await readState(db, { clusterId: id, cipher: await vault.cipher(db, project_id) });
+  const access = stateEntries(state).get(clusterAddress)?.attributes.admin_access as Access;
+  await probeCluster(access, false, signal);
+  const [begun, count] = [process.cpuUsage(), 50];
+  for (let n = 0; n < count; n += 1) if (!(await probeCluster(access, false, signal)).reachable) throw new Error("a health check failed");
+  const { user, system } = process.cpuUsage(begun);
+  return { drift, health: (user + system) / 1e6 / count };
+}
+
 async function pair(lab: Lab, served: Served, eks: Eks, cwd: string, signal: AbortSignal) {
   const before = cpuSeconds(served);
   const api = await timed(() => eks.call("CreateCluster", newCluster(name)).then(() => leaves(eks, "CREATING", signal)));
   const cpu = cpuSeconds(served) - before;
   const cluster = await lab.db.selectFrom("resources").selectAll().where("kind", "=", "cluster").executeTakeFirstOrThrow();
   const { body } = await lab.db.selectFrom("states").select("body").orderBy("version", "desc").executeTakeFirstOrThrow();
+  const checks = await checkCosts(lab, served, cluster, signal);
   await eks.call("DeleteCluster", { name });
   await leaves(eks, "DELETING", signal);
 
@@ -62,7 +93,7 @@ async function pair(lab: Lab, served: Served, eks: Eks, cwd: string, signal: Abo
   await output("terraform", ["init"], options);
   const plain = await timed(() => output("terraform", ["apply", "-auto-approve"], options));
   await output("terraform", ["destroy", "-auto-approve"], options);
-  return { api, plain, cpu, stateBytes: body.length };
+  return { api, plain, cpu, ...checks, stateBytes: body.length };
 }
 
 export const serviceCreate: Section<ServiceCreate> = {
@@ -86,6 +117,8 @@ export const serviceCreate: Section<ServiceCreate> = {
         plain: figures(plain),
         ratio: ratios(api, plain),
         cpu: figures(of("cpu")),
+        drift: figures(of("drift")),
+        health: figures(of("health")),
         stateBytes: Math.max(...of("stateBytes")),
       };
     } finally {
@@ -99,10 +132,11 @@ export const serviceCreate: Section<ServiceCreate> = {
     { what: "`CreateCluster` until ACTIVE ÷ plain `terraform apply`", figure: word(ratio, 2), value: ratio.median, most: 1.15, unit: "" },
   ],
 
-  page: ({ api, plain, cpu, stateBytes }) =>
+  page: ({ api, plain, cpu, drift, health, stateBytes }) =>
     `A local cluster of one control plane node takes ${word(api, 1, " s")} through the API, including \`terraform init\`, and ${word(plain, 1, " s")} with
 \`terraform apply\` in an initialized folder. The runner, Terraform and the provider use ${word(cpu, 1, " s")} of CPU for it. A state takes ${(stateBytes / 1_000).toFixed(0)} kB in the database.
 
 On paper, 10,000 such clusters with 50 versions each hold ${((stateBytes * 50 * 10_000) / 1e9).toFixed(1)} GB of states. One run a day for each, at the cost of a create, keeps
-${((cpu.median * 10_000) / 86_400).toFixed(1)} cores busy and ${((api.median * 10_000) / 86_400).toFixed(1)} runs in progress on average. Larger clusters and a cloud's provider cost more.`,
+${((cpu.median * 10_000) / 86_400).toFixed(1)} cores busy and ${((api.median * 10_000) / 86_400).toFixed(1)} runs in progress on average. A health check takes ${(health.median * 1_000).toFixed(0)} ms of CPU without its queries, and a drift check ${word(drift, 1, " s")}; at their default
+intervals they keep another ${((health.median * 10_000) / 60).toFixed(1)} and ${((drift.median * 10_000) / 21_600).toFixed(1)} cores busy. Larger clusters and a cloud's provider cost more.`,
 };

@@ -9,7 +9,7 @@ import { startLab } from "./lab.js";
 export const fastRunner = ["--health-interval", "1s", "--drift-interval", "2s"];
 
 /** `attempt` adds `status` to an answer that has none. `call` throws unless the request succeeds. */
-export function fleetClient(base: string, key: AccessKey) {
+export function fleetClient(base: string, key: Pick<AccessKey, "id" | "secret">) {
   async function send(method: string, path: string, body?: Json) {
     const headers = { authorization: `Bearer ${key.id}:${key.secret}`, ...(body ? { "content-type": "application/json" } : {}) };
     const response = await fetch(base + path, { method, headers, body: body ? JSON.stringify(body) : null });

@@ -1,14 +1,14 @@
 // What the tabs of a cluster show: its blocks, backups, access, history and HCL.
 import { Type } from "@sinclair/typebox";
-import { secretNames } from "../../../managed/attributes.js";
 import type { Inventory } from "../../../managed/instance.js";
 import { parseCheckpoint } from "../../../managed/state/checkpoint.js";
+import { withoutSecrets } from "../../clusters/redact.js";
 import type { Scope } from "../../clusters/scope.js";
 import type { Service } from "../../clusters/service.js";
 import { validateCluster } from "../../clusters/validate.js";
 import { accessEntryOf, accessPolicies } from "../../core/access.js";
 import { renderConfiguration } from "../../core/configuration.js";
-import { type Json, kindNames, type Resource } from "../../core/model.js";
+import { kindNames, type Resource } from "../../core/model.js";
 import { stateEntries } from "../../core/state.js";
 import { readCheckpoints, readState } from "../../store/states.js";
 import { inProject } from "../access.js";
@@ -37,19 +37,6 @@ async function cloudObjects({ db, vault }: Service, { id: clusterId, project_id 
     current ? [{ name, type: current.type, id: String(current.attributes.id ?? "") }] : [],
   );
 }
-
-/** The operator's settings can hold credentials, and every member of the project can read this HCL. */
-const hiddenFields = [...secretNames, "user_data_parts", "addons", "restore", "mirror", "credentials", "cni_values"];
-
-function redacted(value: unknown): unknown {
-  if (typeof value === "string") return value.replace(/\/\/[^/@\s]+@/g, "//(hidden)@");
-  if (Array.isArray(value)) return value.map(redacted);
-  if (typeof value !== "object" || value === null) return value;
-  const hide = (key: string): boolean => hiddenFields.includes(key);
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, hide(key) && item !== null ? "(hidden)" : redacted(item)]));
-}
-
-const withoutSecrets = (one: Resource): Resource => ({ ...one, config: { ...one.config, spec: redacted(one.config.spec) as Json } });
 
 const HistoryItem = object({
   at: Time,
