@@ -9,10 +9,10 @@ import { digest } from "../core/kube-proxy.js";
 import { nodeCommand, type PolicyRule, unprivileged } from "../core/manager.js";
 import { rbac, rbacGroup } from "../core/parts.js";
 import { type OperationOptions, waitOptions } from "../membership/operation.js";
+import { moveConfigMap } from "../move/request.js";
 import type { UsageTarget } from "./read.js";
 import { usageLabel, usageNamespace } from "./records.js";
 
-const moveConfigMap = "move";
 const name = "meter";
 const labels = { "app.kubernetes.io/name": name };
 const revisionAnnotation = `${prefix}config`;

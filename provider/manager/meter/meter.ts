@@ -48,6 +48,8 @@ export class Meter {
       if (this.mustLoad) await this.load(signal, note);
       const at = Math.floor(this.options.now() / 1000) * 1000;
       const { clusters, unread } = await observeShard(this.options, at, signal);
+      // kubelets that a shutdown cut off are no gap
+      signal.throwIfAborted();
       problems.push(...unread);
       this.add(clusters, at);
     } catch (cause) {

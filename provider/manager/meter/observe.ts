@@ -3,6 +3,7 @@
 import { memberSelector } from "../../../constructs/spec/hosted-names.js";
 import { inParallel } from "../../base/parallel.js";
 import { groupBy, nodeOf, serves } from "../../cluster/fleet/pods.js";
+import { moveConfigMap } from "../../cluster/move/request.js";
 import { type Claim, listClaims } from "../../cluster/shard/slots.js";
 import type { KubeClient } from "../../kube/client.js";
 import { configMap, isRecord, type KubeObject } from "../../kube/object.js";
@@ -13,7 +14,6 @@ import type { NodeSamples, ReadKubelet } from "./kubelet.js";
 
 /** The agent and konnectivity are free. */
 const pricedContainers = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
-const moveConfigMap = "move";
 
 interface Source {
   readonly shard: string;
