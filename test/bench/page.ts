@@ -16,6 +16,7 @@ import { refusals } from "./refusals.js";
 import type { Limit, Section, Taken } from "./section.js";
 import { serviceApi } from "./service/api.js";
 import { serviceCreate } from "./service/create.js";
+import { fullShard } from "./shard.js";
 import { start } from "./start.js";
 import { synth } from "./synth.js";
 import { table } from "./table.js";
@@ -42,6 +43,7 @@ export const sections = {
   "service-create": serviceCreate,
   autoscaling,
   hosted: hostedBootstrap,
+  shard: fullShard,
   cluster,
 } as const;
 export type SectionName = keyof typeof sections;
