@@ -77,7 +77,7 @@ it.each([
 
 it("lets a dead cluster be destroyed, with a warning", async () => {
   cluster.reachable = false;
-  expect(await remove()).toMatchObject({ kept: false, codes: ["adoption-left"] });
+  expect(await remove("2s")).toMatchObject({ kept: false, codes: ["adoption-left"] });
 });
 
 it("changes nothing in a cluster that it cannot read", async () => {
