@@ -88,6 +88,7 @@ beforeAll(async () => {
   await owner.call(`PUT /organization/issuers/${own}`, { url: "https://sso.invalid/x", client_id: own });
   ids.keys = String((await owner.call(`POST /projects/web/service-accounts/${own}/keys`)).id);
   ids.bindings = String((await owner.call("POST /organization/bindings", { issuer: own, group: own, role: "billing" })).id);
+  ids.plans = String((await owner.call("POST /projects/web/plans", { name: own, tags: { a: "b" } })).id);
   ids.members = String(people.get("acme/viewer"));
 });
 afterAll(() => lab?.close());
@@ -98,6 +99,7 @@ async function stored(): Promise<string> {
   const rows = [
     sql`select id, config::text, status, generation, tags from resources where project_id = ${web.id}`,
     ...["addresses", "principals"].map((table) => sql`select * from ${sql.id(table)} where project_id = ${web.id}`),
+    sql`select id, applied_at from plans where project_id = ${web.id}`,
     sql`select id, status from networks where project_id = ${web.id}`,
     sql`select k.id from access_keys k join principals p on p.id = k.principal_id where p.project_id = ${web.id}`,
     ...["issuers", "bindings", "users"].map((table) => sql`select * from ${sql.id(table)} where organization_id = ${acme}`),
@@ -143,7 +145,9 @@ describe("/api/v1", () => {
     expect(allRoutes.length).toBeGreaterThan(30);
     for (const { id, method, path, access } of allRoutes) {
       expect([id, isProjectAction(access.action)]).toEqual([id, path.startsWith("/projects/{project}")]);
-      if (method !== "GET" && id !== "SignOut") expect([id, access.action]).not.toEqual([id, expect.stringMatching(/^read/)]);
+      // These two store nothing of a tenant's.
+      if (method !== "GET" && id !== "SignOut" && id !== "PreviewDraft")
+        expect([id, access.action]).not.toEqual([id, expect.stringMatching(/^read/)]);
     }
   });
 
@@ -178,10 +182,10 @@ describe("/api/v1", () => {
         if (inProject.includes(route))
           expect([route.id, verdict(await (await caller()).attempt(request(route, web.id, own), body))]).toEqual([route.id, "no project"]);
         // An operator sees the names of all clusters, and a PUT or a POST to a list creates something of the caller's own.
-        const named = /\{(?!project|month)/.test(route.path);
+        const named = /\{(?!project|month)/.test(route.path) || route.body?.title === "Draft";
         if (route.access.action === "operate" || route.method === "PUT" || (route.method !== "GET" && !named)) continue;
         const reply = await (await caller()).attempt(request(route, n === 0 ? "web" : "shop", own), body);
-        expect([route.id, reply.status]).toEqual([route.id, expect.toBeOneOf(named ? [400, 403, 404] : [200, 400, 403, 404])]);
+        expect([route.id, reply.status]).toEqual([route.id, expect.toBeOneOf(named ? [403, 404] : [200, 403, 404])]);
         // Its own audit log has the names that it has just tried.
         if (!named && route.access.action !== "read-audit")
           expect([route.id, reply.text]).not.toEqual([route.id, expect.stringContaining(own)]);
