@@ -35,5 +35,5 @@ export function adoptionResources(place: Place, onApiPath: readonly string[]): r
     old_access: oldAccess(place),
     access: access(place),
   };
-  return [{ type: "honest_adoption", name: adoptionName, args, dependsOn: [...onApiPath, `${hosted.id}/control-plane`] }];
+  return [{ type: "honest_adoption", name: adoptionName, args, dependsOn: onApiPath }];
 }

@@ -5,6 +5,7 @@ import { controlPlaneFlags } from "../blueprint/control-plane.js";
 import { type HostedControlPlane, slotId } from "../blueprint/hosted.js";
 import { certNames } from "../blueprint/machine.js";
 import { hasAny } from "../blueprint/machine-spec.js";
+import { adoptionName } from "./adoption.js";
 import { backupArgs, type Place, pkiName } from "./honest-resources.js";
 import { accessArgs } from "./parts/access.js";
 import { type Arg, type Args, present, ref, type VendorResource } from "./resource.js";
@@ -82,6 +83,8 @@ function controlPlane({ spec, blueprint, limits }: Place, hosted: HostedControlP
       audit_target,
       move: wanted.move && (hosted.isTarget ? "joins" : "leaves"),
     }),
+    // Its checks come first: the ranges of members that exist cannot be corrected.
+    ...(wanted.move?.from === "adopted" ? { dependsOn: [adoptionName] } : {}),
     lifecycle: { preventDestroy: blueprint.protected },
   };
 }

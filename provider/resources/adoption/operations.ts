@@ -14,7 +14,7 @@ import type { ObjectValue } from "../../terraform/framework/value.js";
 import { accessFrom } from "../shared/access.js";
 import { texts, timeoutMs } from "../shared/decode.js";
 import { capital } from "../shared/messages.js";
-import { clusterClient, operationOptions } from "../shared/session.js";
+import { clusterClient, clusterRunState, operationOptions } from "../shared/session.js";
 import { adoptionTimeouts } from "./schema.js";
 
 const clientOf = (value: ObjectValue, attribute: "access" | "old_access", context: Context) =>
@@ -58,6 +58,8 @@ const reachMs = 60_000;
 const byHand = `kubectl delete node -l ${adoptedLabel}`;
 
 export async function deleteAdoption(prior: ObjectValue, context: Context): Promise<StateResponse> {
+  // The control plane is gone by now.
+  if (clusterRunState(context, accessFrom(prior)).tornDown) return { state: null };
   const options = optionsOf(prior, "delete", context);
   const summary = `Cannot remove the old nodes of cluster ${prior.cluster}`;
   const kept = (code: string, detail: string): StateResponse => ({ state: prior, diagnostics: [error(code, summary, detail)] });

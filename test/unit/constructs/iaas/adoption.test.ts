@@ -29,7 +29,8 @@ it("imports the keys, and migrates through the old endpoint once the old nodes a
   expect(resources.get("pki")?.args.import_folder).toBe("/pki");
   expect(resources.get("move")?.args.access).toMatchObject({ endpoint: adopt.endpoint, server_name: "kubernetes" });
   expect(refsIn(resources.get("move")?.args ?? null)).toContain("adoption");
-  expect(resources.get("adoption")?.dependsOn).toEqual(expect.arrayContaining(["endpoint/balancer", "hosted/eu/control-plane"]));
+  expect(resources.get("adoption")?.dependsOn).toContain("endpoint/balancer");
+  expect(resources.get("hosted/eu/control-plane")?.dependsOn).toEqual(["adoption"]);
 });
 
 it("keeps only the old names once move is removed, and says so", () => {
