@@ -13,7 +13,7 @@ const separate = {
   // later releases of pyarrow refuse the NumPy that the validator pins
   "focus_validator.main": ["focus-validator==2.2.1", "pyarrow==21.0.0"],
   aws_clients: ["awscli==1.45.11", "boto3==1.43.11"],
-  schemathesis: ["schemathesis==4.32.5"],
+  "schemathesis.cli": ["schemathesis==4.32.5"],
 };
 const packages = separate[process.argv[2]] ?? ["pytest==8.4.2", "ruff==0.14.8", "mypy==1.18.2", "PyYAML==6.0.3"];
 const venv = join(cache, "python", packages.join("_"));

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Json } from "../../../provider/service/core/model.js";
 import { declare } from "../../../provider/service/tenancy/operator.js";
 import { eksClient, until } from "../../support/service/client.js";
-import { billing, generous, hostedOffering, signInLink } from "../../support/service/console-data.js";
+import { patient, billing, generous, hostedOffering, signInLink } from "../../support/service/console-data.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 import { type V1, v1Client } from "../../support/service/v1.js";
 
@@ -17,7 +17,7 @@ beforeAll(async () => {
   const s3 = { endpoint: "https://s3.invalid", bucket: "backups", access_key_id: "the-id", secret_access_key: passphrase };
   const cluster = { iaas: { local: {} }, backup: { target: { s3, passphrase } } };
   project = await lab.project("acme/web", { ...generous, ...(await hostedOffering(lab)), cluster });
-  [first, second] = await Promise.all([lab.start(), lab.start("--role", "api")]);
+  [first, second] = await Promise.all([lab.start(...patient), lab.start("--role", "api")]);
   api = v1Client(second.url, project.keys.admin);
 });
 afterAll(() => lab?.close());

@@ -10,7 +10,7 @@ import { declare } from "../../../provider/service/tenancy/operator.js";
 import { browserConsole } from "../../../tsup.config.js";
 import { type Issuer, startIssuer } from "../../support/oidc-issuer.js";
 import { launchChromium, settled, tabTo, violations, visit } from "../../support/service/browser.js";
-import { billing, generous, hostedOffering, signInLink } from "../../support/service/console-data.js";
+import { patient, billing, generous, hostedOffering, signInLink } from "../../support/service/console-data.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 import { type V1, v1Client } from "../../support/service/v1.js";
 
@@ -20,7 +20,7 @@ const clusters = "/projects/web/clusters";
 
 beforeAll(async () => {
   [browser, lab] = await Promise.all([launchChromium(), startLab()]);
-  [service] = await Promise.all([lab.start(), build({ ...browserConsole, outDir: join(lab.root, "bundle/console"), config: false })]);
+  [service] = await Promise.all([lab.start(...patient), build({ ...browserConsole, outDir: join(lab.root, "bundle/console"), config: false })]);
   const client = {
     client_id: "paas",
     redirect_uris: [`${service.url}/auth/callback/acme/staff`],
@@ -58,7 +58,7 @@ it("creates a cluster by keyboard alone, after its plan and price, and shows its
   await accessible("empty");
   await press(link("Create cluster"), "Enter");
   await press(page.getByLabel("Name", { exact: true }), ..."shop");
-  await shows("€80.88");
+  await shows("€51.68");
   await press(page.getByLabel("Control plane replicas"), "ArrowDown");
   await page.getByRole("option", { name: "Control plane c, t3.small, zone c: Create" }).waitFor();
   await press(page.getByRole("option", { name: /^Network/ }), "ArrowDown");
@@ -67,7 +67,7 @@ it("creates a cluster by keyboard alone, after its plan and price, and shows its
   await press(button("Review plan"), "Enter");
 
   await shows("The plan is ready. Create 5 machines.");
-  expect(await page.getByRole("main").textContent()).toMatch(/€111\.25 a month.*Machines0 → 7 of 60/);
+  expect(await page.getByRole("main").textContent()).toMatch(/€82\.05 a month.*Machines0 → 7 of 60/);
   expect(lab.cloudCalls("shop")).toEqual([]);
   await accessible("plan");
   const release = lab.set("hold", "shop");
@@ -97,9 +97,9 @@ it("marks what a change does, explains a wrong value, and refuses a stale plan",
   await group.getByLabel("Workers").fill("9");
   await page.getByRole("alert").getByText("scaling_config").waitFor();
   await group.getByLabel("Workers").fill("3");
-  await group.getByLabel("Instance type").selectOption("t3.small");
-  await page.getByRole("option", { name: /^Worker a-0 of workers, t3.small.*Replace/ }).waitFor();
-  await shows("a change of -€14.60");
+  await group.getByLabel("Instance type").selectOption("t3.medium");
+  await page.getByRole("option", { name: /^Worker a-0, t3.medium, workers.*Replace/ }).waitFor();
+  await shows("a change of +€58.40");
   await accessible("change");
   await button("Review plan").click();
   await shows("The plan is ready. Create 1 machine. Replace 2 machines.");
@@ -113,7 +113,7 @@ it("marks what a change does, explains a wrong value, and refuses a stale plan",
   await button("Plan again").click();
   await button("Apply").click();
   await shows("Run started for node group workers");
-  expect((await api.reaches("ACTIVE", `${clusters}/shop/node-groups/workers`)).spec).toMatchObject({ instance_type: "t3.small" });
+  expect((await api.reaches("ACTIVE", `${clusters}/shop/node-groups/workers`)).spec).toMatchObject({ instance_type: "t3.medium" });
 });
 
 it("shows each tab of a cluster, with a tenant's text as text", async () => {
@@ -124,7 +124,7 @@ it("shows each tab of a cluster, with a tenant's text as text", async () => {
   repair();
   await shows("metrics-server: Cannot update it");
   const tabs = {
-    "Node groups": "t3.small",
+    "Node groups": "t3.medium",
     Addons: "Update failed",
     Backups: "8 snapshots",
     Access: "role/admin",

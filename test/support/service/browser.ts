@@ -43,7 +43,7 @@ export async function visit(browser: Browser, url: string, options: BrowserConte
 /** Waits until the page has loaded all its parts. */
 export async function settled(page: Page): Promise<void> {
   await page.locator("h1").waitFor();
-  await page.waitForFunction("!document.querySelector('.loading, [aria-busy=true]')");
+  await page.locator(".loading, [aria-busy=true]").first().waitFor({ state: "detached" });
 }
 
 /** What axe finds by all its rules, and a page that is wider than its window. */

@@ -1,5 +1,8 @@
 // What the tests of /api/v1 and the console declare: prices, a quota, and an admin who may see every page.
 
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { merged } from "../../../provider/service/core/json.js";
 import { sampleHandle } from "../../../provider/service/fleet/management-clusters.js";
 import type { Store } from "../../../provider/service/server/start.js";
 import type { ProjectDeclaration } from "../../../provider/service/tenancy/declaration.js";
@@ -35,9 +38,15 @@ export async function signInLink({ db }: Pick<Store, "db">, origin: string, path
   return `${origin}/console/sign-in/${await createToken(db, "link", String((await findAccount(db, path))?.id))}`;
 }
 
-/** A management cluster that nothing contacts, and an offering that uses it. */
+/** An offering whose management cluster is a server on loopback that closes every connection. */
 export async function hostedOffering({ db, vault }: Pick<Store, "db" | "vault">): Promise<Partial<ProjectDeclaration>> {
-  await declare(db, vault, { management_clusters: { main: { handle_from_env: "HANDLE" } } }, { HANDLE: JSON.stringify(sampleHandle({})) });
+  const server = createServer((socket) => socket.destroy()).unref();
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const handle = merged(sampleHandle({}), { access: { endpoint: `https://127.0.0.1:${(server.address() as AddressInfo).port}` } });
+  await declare(db, vault, { management_clusters: { main: { handle_from_env: "HANDLE" } } }, { HANDLE: JSON.stringify(handle) });
   const cluster = { control_plane: { mode: "hosted", replicas: 3, hosted: { shard: "main" } } };
   return { offerings: { hosted: { description: "The control plane runs in pods.", cluster } } };
 }
+
+/** The lab's short lease also ends any transaction that pauses for 2.5 s, as the first validation of a spec can on a busy host. */
+export const patient = ["--lease", "60s"] as const;

@@ -4,7 +4,8 @@ import { defaultVersion, supportedVersions } from "../../../../constructs/spec/v
 import { offeredAddons } from "../../clusters/catalogue.js";
 import { resolveVersion } from "../../clusters/lifecycle.js";
 import { builtInAddons } from "../../core/configuration.js";
-import { isLocal, type Project } from "../../core/project.js";
+import { isLocal, type Project, type ProjectSettings } from "../../core/project.js";
+import { sizeOf } from "../../core/quota.js";
 import { inProject } from "../access.js";
 import { type Answer, route } from "../route.js";
 import { object, oneOf } from "../schemas.js";
@@ -25,11 +26,17 @@ const Field = object(
   { title: "Field" },
 );
 
+/** The smallest first, as far as sizes are known. PostgreSQL does not keep the operator's order. */
+function bySize(settings: ProjectSettings): readonly string[] {
+  const all = Object.entries(settings.instance_types ?? {}).map(([name, type]) => ({ name, cpus: 0, memory_gib: 0, ...sizeOf(type, settings) }));
+  return all.sort((a, b) => a.cpus - b.cpus || a.memory_gib - b.memory_gib || (a.name < b.name ? -1 : 1)).map(({ name }) => name);
+}
+
 function formOf({ settings }: Project, spec: TSchema): readonly Answer<Static<typeof Field>>[] {
   const offered: Readonly<Record<string, readonly string[]>> = {
     version: supportedVersions.toReversed(),
     zones: settings.zones,
-    instance_type: Object.keys(settings.instance_types ?? {}),
+    instance_type: bySize(settings),
   };
   const refused = isLocal(settings.cluster) ? ["public_access_cidrs", "disk_size"] : [];
   return fieldsIn(spec).flatMap(({ path, schema }) => {

@@ -206,16 +206,15 @@ function OneField({ field, base, edits, exists, problems = [], onChange }: Omit<
     </div>
   );
   const style = `field ${exists && edited !== undefined ? "edited" : ""}`;
-  const name = exists && edited !== undefined ? `${label} (edited)` : label;
   return isGroup(field) ? (
     <fieldset class={style} aria-describedby={`${id}-about`}>
-      <legend>{name}</legend>
+      <legend>{label}</legend>
       {control}
       {about}
     </fieldset>
   ) : (
     <div class={style}>
-      <label for={id}>{name}</label>
+      <label for={id}>{label}</label>
       {control}
       {about}
     </div>

@@ -94,7 +94,7 @@ export function layOut({ zones, blocks }: Blocks, available: number): Layout {
   const wires = tiles.flatMap(({ block, x, y: at, width: own, height }) => {
     if (block.kind === "hosted-member") return [`M${width / 2} ${balancerTop}V${top - 9}H${x + own / 2}V${at + height}`];
     const controls = block.kind === "machine" && block.group === null;
-    return controls ? [`M${width / 2} ${balancerTop + tileHeight}V${zonesTop - 12}H${x + own * 0.75}V${at}`] : [];
+    return controls ? [`M${width / 2} ${balancerTop + tileHeight}V${zonesTop - 12}H${x + own / 2}V${at}`] : [];
   });
   return { width, height: y + pad + 1, frames, labels, tiles, wires };
 }

@@ -18,6 +18,10 @@ function titleOf({ kind, id, group, zone }: Block): string {
 
 const fullTitleOf = (block: Block): string => (block.group === null ? titleOf(block) : `${titleOf(block)} of ${block.group}`);
 
+/** The tooltip and the accessible name. It starts with the visible text. */
+const spokenOf = (block: Block): string =>
+  `${[titleOf(block), block.detail, block.group, block.zone && `zone ${block.zone}`].filter(Boolean).join(", ")}: ${lookOf(block)[1]}`;
+
 /** SVG does not clip text, so it is cut at an average width of letters. */
 const fitted = (text: string, pixels: number): string =>
   text.length * 6.2 > pixels ? `${text.slice(0, Math.floor(pixels / 6.2) - 1)}…` : text;
@@ -117,10 +121,10 @@ export function Picture({ of }: { readonly of: Blocks }) {
               transform={`translate(${tile.x} ${tile.y})`}
               role="option"
               aria-selected={n === index}
-              aria-label={`${fullTitleOf(tile.block)}, ${tile.block.detail}${tile.block.zone ? `, zone ${tile.block.zone}` : ""}: ${lookOf(tile.block)[1]}`}
               tabindex={n === Math.max(0, index) ? 0 : -1}
               onFocus={() => choose(tile.block.id)}
             >
+              <title>{spokenOf(tile.block)}</title>
               <TileFace {...tile} />
             </g>
           ))}

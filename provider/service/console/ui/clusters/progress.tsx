@@ -80,7 +80,7 @@ export function Progress({ at, stream: { lines, changes }, busy }: { readonly at
         {waiting.data?.items.map(({ kind, name, reason }) => (
           <li key={kind + name}>
             <strong>
-              {words(kind)} {name}
+              {words(kind)} {name}:
             </strong>{" "}
             <span class="muted">{reason}</span>
           </li>

@@ -65,7 +65,7 @@ export interface LoadOptions {
   readonly after?: number;
 }
 
-/** Loads again whenever `name` changes; null loads nothing. */
+/** Loads again whenever `name` changes, and while the service is away or busy. null loads nothing. */
 export function useLoad<Data>(
   name: string | null,
   load: () => Promise<Data>,
@@ -94,12 +94,13 @@ export function useLoad<Data>(
   }, [name, round, debounce, after]);
   // The pause starts with each answer, so a slow one is never abandoned.
   useEffect(() => {
-    if (!every || state.name === undefined) return;
+    const pause = state.error && [0, 429, 503].includes(state.error.status) ? 3_000 : every;
+    if (!pause || state.name === undefined) return;
     const timer = setInterval(() => {
       if (document.hidden) return;
       clearInterval(timer);
       reload();
-    }, every);
+    }, pause);
     return () => clearInterval(timer);
   }, [every, state, reload]);
   return { data: state.data, error: state.error, current: state.name === name, reload };
@@ -121,7 +122,7 @@ export function useAction(): Action {
   const run = (work: () => Promise<unknown>): void => {
     if (running.current) return;
     running.current = true;
-    setState({ busy: true });
+    setState((old) => ({ ...old, busy: true }));
     work()
       .then(
         () => setState({ busy: false }),
