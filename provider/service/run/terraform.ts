@@ -85,15 +85,13 @@ async function runIn(folder: string, backend: Backend, job: Job, context: RunCon
   const targets = (job.targets ?? []).map((address) => `-target=${address}`);
   const plan = await command("plan", "-json", "-out=plan", ...(job.destroy ? ["-destroy"] : []), ...targets);
   const refused = plan.errors.length > 0 ? plan.errors : guardPlan(job, plan);
-  if (job.planOnly && plan.errors.length === 0) {
-    if (plan.planned.size === 0) return { ...notApplied(refused), changes: [] };
-    await command("show", "-json", "plan");
-    return { ...notApplied(refused), changes: plannedChanges(readFileSync(layout.log, "utf8")) };
-  }
-  if (refused.length > 0) return notApplied(refused);
-  if (job.approved) {
-    await command("show", "-json", "plan");
-    const beyond = unapproved(plannedChanges(readFileSync(layout.log, "utf8")), job.approved);
+  if (refused.length > 0 && (!job.planOnly || plan.errors.length > 0)) return notApplied(refused);
+  if (job.planOnly || job.approved) {
+    const shown = plan.planned.size > 0 ? await command("show", "-json", "plan") : null;
+    if (shown && shown.errors.length > 0) return notApplied(shown.errors);
+    const changes = shown ? plannedChanges(readFileSync(layout.log, "utf8")) : [];
+    if (job.planOnly) return { ...notApplied(refused), changes };
+    const beyond = unapproved(changes, job.approved ?? []);
     if (beyond.length > 0) return notApplied(beyond);
   }
 

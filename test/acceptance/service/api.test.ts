@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Json } from "../../../provider/service/core/model.js";
 import { declare } from "../../../provider/service/tenancy/operator.js";
 import { eksClient, until } from "../../support/service/client.js";
-import { patient, billing, generous, hostedOffering, signInLink } from "../../support/service/console-data.js";
+import { billing, generous, hostedOffering, patient, signInLink } from "../../support/service/console-data.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 import { type V1, v1Client } from "../../support/service/v1.js";
 

@@ -10,7 +10,7 @@ import { declare } from "../../../provider/service/tenancy/operator.js";
 import { browserConsole } from "../../../tsup.config.js";
 import { type Issuer, startIssuer } from "../../support/oidc-issuer.js";
 import { launchChromium, settled, tabTo, violations, visit } from "../../support/service/browser.js";
-import { patient, billing, generous, hostedOffering, signInLink } from "../../support/service/console-data.js";
+import { billing, generous, hostedOffering, patient, signInLink } from "../../support/service/console-data.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 import { type V1, v1Client } from "../../support/service/v1.js";
 
@@ -20,7 +20,10 @@ const clusters = "/projects/web/clusters";
 
 beforeAll(async () => {
   [browser, lab] = await Promise.all([launchChromium(), startLab()]);
-  [service] = await Promise.all([lab.start(...patient), build({ ...browserConsole, outDir: join(lab.root, "bundle/console"), config: false })]);
+  [service] = await Promise.all([
+    lab.start(...patient),
+    build({ ...browserConsole, outDir: join(lab.root, "bundle/console"), config: false }),
+  ]);
   const client = {
     client_id: "paas",
     redirect_uris: [`${service.url}/auth/callback/acme/staff`],
@@ -146,16 +149,19 @@ it("shows each tab of a cluster, with a tenant's text as text", async () => {
 it("plots the cost by day and cluster, and shows the invoice", async () => {
   const now = new Date();
   const day = (n: number) => new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - 1, n));
-  for (const [clusterName, quantity, from] of [["payments", 5, 1] as const, ["batch", 2, 11] as const]) {
-    const owner = { projectId: project.id, clusterId: randomUUID(), clusterName };
-    await recordUsage(
-      lab.db,
-      owner,
-      [{ object: "m", name: "m", meter: "machine_hour/local.cpu2.mem4096", quantity, resourceId: null, tags: {} }],
-      day(from),
-    );
-    await recordUsage(lab.db, owner, [], day(26));
-  }
+  // All at once, because the runner may close last month's invoice at any moment.
+  await lab.db.transaction().execute(async (tx) => {
+    for (const [clusterName, quantity, from] of [["payments", 5, 1] as const, ["batch", 2, 11] as const]) {
+      const owner = { projectId: project.id, clusterId: randomUUID(), clusterName };
+      await recordUsage(
+        tx,
+        owner,
+        [{ object: "m", name: "m", meter: "machine_hour/local.cpu2.mem4096", quantity, resourceId: null, tags: {} }],
+        day(from),
+      );
+      await recordUsage(tx, owner, [], day(26));
+    }
+  });
   await open("projects/web/usage");
   await page.getByLabel("Month").selectOption({ index: 1 });
   await shows("€148.80");

@@ -53,6 +53,18 @@ it("keeps a tenant's text as text, in values and in keys", async () => {
   expect(one.state().get("terraform_data.a")?.attributes.input).toMatchObject({ value: input });
 });
 
+it("applies a reviewed plan, and none that would create more", async () => {
+  const one = cluster();
+  const { changes: approved } = await one.apply(data("a"), { planOnly: true });
+  expect([approved?.map(({ address }) => address), one.state().size]).toEqual([["terraform_data.a"], 0]);
+  const refused = await one.apply(data("a") + data("b"), { approved });
+  expect(refused).toMatchObject({
+    applied: false,
+    errors: [{ code: "stale-plan", message: expect.stringContaining("create terraform_data.b") }],
+  });
+  expect((await one.apply(data("a"), { approved })).completed).toEqual(["terraform_data.a"]);
+});
+
 it("applies no plan that deletes or replaces what no request named", async () => {
   const one = cluster();
   await one.apply(data("a") + data("b"));

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { declare } from "../../../provider/service/tenancy/operator.js";
 import { run } from "../../support/demo-project.js";
-import { patient, billing, generous } from "../../support/service/console-data.js";
+import { billing, generous, patient } from "../../support/service/console-data.js";
 import { type Lab, startLab } from "../../support/service/lab.js";
 import { allRoutes, v1Client } from "../../support/service/v1.js";
 
@@ -69,7 +69,12 @@ it("answers every generated request as its OpenAPI document says", { timeout: 3_
     ...["--suppress-health-check", "all", "--report", "junit", "--report-junit-path", report],
   ]);
   console.log(stdout);
-  expect(service.log().split("\n").filter((line) => line.includes('"status":500'))).toEqual([]);
+  expect(
+    service
+      .log()
+      .split("\n")
+      .filter((line) => line.includes('"status":500')),
+  ).toEqual([]);
   expect(code, stderr).toBe(0);
   expect(readFileSync(report, "utf8").match(/<testcase /g)).toHaveLength(allRoutes.length);
   expect((await api.call("GET /self")).name).toBe("admin");

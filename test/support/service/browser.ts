@@ -14,9 +14,15 @@ function chromiumPath(): string {
   );
 }
 
-/** The browser resolves no name, so it reaches nothing but loopback addresses. */
+/**
+ * The browser resolves no name, so it reaches nothing but loopback addresses. It drops a connection that is being opened when Docker adds a
+ * network interface, and must then load the page again.
+ */
 export const launchChromium = (): Promise<Browser> =>
-  chromium.launch({ executablePath: chromiumPath(), args: ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"] });
+  chromium.launch({
+    executablePath: chromiumPath(),
+    args: ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--enable-auto-reload"],
+  });
 
 export interface Visit {
   readonly page: Page;

@@ -28,7 +28,12 @@ const Field = object(
 
 /** The smallest first, as far as sizes are known. PostgreSQL does not keep the operator's order. */
 function bySize(settings: ProjectSettings): readonly string[] {
-  const all = Object.entries(settings.instance_types ?? {}).map(([name, type]) => ({ name, cpus: 0, memory_gib: 0, ...sizeOf(type, settings) }));
+  const all = Object.entries(settings.instance_types ?? {}).map(([name, type]) => ({
+    name,
+    cpus: 0,
+    memory_gib: 0,
+    ...sizeOf(type, settings),
+  }));
   return all.sort((a, b) => a.cpus - b.cpus || a.memory_gib - b.memory_gib || (a.name < b.name ? -1 : 1)).map(({ name }) => name);
 }
 

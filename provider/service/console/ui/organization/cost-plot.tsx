@@ -49,7 +49,7 @@ function draw(target: HTMLElement, series: readonly Series[], currency: string):
         ),
       ],
     },
-    [days, ...stacked.map(({ tops }) => tops)],
+    [days, ...stacked.map(({ tops }) => tops.map((top) => top || null))],
     target,
   );
 }
