@@ -87,7 +87,7 @@ def test_without_an_api_the_node_takes_the_pinned_program_from_the_provider(doc)
         assert probe.connect_ex(("127.0.0.1", doc["endpoint"]["port"])) != 0
 
 
-@pytest.mark.parametrize("role", ["control-plane", "worker"])
+@pytest.mark.parametrize("role", ["control-plane", "worker", "target of a migration"])
 def test_beside_a_working_api_a_node_reads_it_from_there_and_does_not_listen(doc, tmp_path, monkeypatch, role):
     answers, asked = [(404, b"{}"), (200, config_map("tampered")), (200, config_map(PROGRAM))], []
 
@@ -107,8 +107,9 @@ def test_beside_a_working_api_a_node_reads_it_from_there_and_does_not_listen(doc
         api.socket = context.wrap_socket(api.socket, server_side=True)
         threading.Thread(target=api.serve_forever, args=(0.01,), daemon=True).start()
         worker = documents.worker(**{key: doc[key] for key in ("pki", "endpoint", "boot_stage_sha256")})
+        joining = dict(doc, joins=True, members={"demo-cp-a": "127.0.0.1"})
         try:
-            assert delivery.obtain(worker if role == "worker" else doc) == PROGRAM
+            assert delivery.obtain({"worker": worker, "control-plane": doc}.get(role, joining)) == PROGRAM
         finally:
             api.shutdown()
     identity = "Bearer abcdef.0123456789abcdef" if role == "worker" else "honest-paas:agents"

@@ -40,7 +40,7 @@ describe.each([1, 3])("with %i members", (replicas) => {
     ["move-west", "cp"],
   ])
     it(`migrates from ${from} to ${to} without a gap above 2 s`, async () => {
-      const written = await underLoad(accessOf(cluster), () => migrate(cluster, home(from), home(to)));
+      const written = await underLoad(accessOf(cluster), () => migrate(cluster, home(from), home(to)), 1_000);
       await expectMembers(
         cluster,
         [..."abc".slice(0, replicas)].map((letter) => `${cluster.name}-${to}-${letter}`),

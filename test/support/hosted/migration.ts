@@ -57,13 +57,19 @@ async function whatRuns(client: KubeClient): Promise<readonly string[]> {
   return [...workers.map(({ metadata }) => `${metadata.name} ${metadata.uid}`), ...containers];
 }
 
+/** etcd drops a write that reaches its leader during a hand-over. The gap after it is the client's patience, not the API's absence. */
+function impatient(client: KubeClient, timeoutMs: number): Pick<KubeClient, "get" | "create" | "replace"> {
+  const call = { timeoutMs };
+  return { get: (key) => client.get(key, call), create: (one) => client.create(one, call), replace: (one) => client.replace(one, call) };
+}
+
 /** Runs `work` under a writer and a watcher. Fails if a confirmed write or its event is lost, or if a worker or one of its pods restarts. */
-export async function underLoad(access: Access, work: () => Promise<void>): Promise<Written> {
+export async function underLoad(access: Access, work: () => Promise<void>, timeoutMs = 3_000): Promise<Written> {
   const client = connectTo(access);
   try {
     const before = await whatRuns(client);
     const watcher = await startWatcher(access);
-    const writer = startWriter(client);
+    const writer = startWriter(impatient(client, timeoutMs));
     const failure = await work().then(
       () => null,
       (cause: unknown) => ({ cause }),
