@@ -8,6 +8,7 @@ import type { KubeObject } from "../../../provider/kube/object.js";
 import type { Props, WorkloadCluster } from "../../e2e/workloads/cluster.js";
 import { startWatcher } from "../api-watcher.js";
 import { startWriter, type Written } from "../api-writer.js";
+import { eventually } from "../demo-project.js";
 import { connectTo } from "../skew-watcher.js";
 import type { TestShard } from "./shard.js";
 
@@ -33,11 +34,8 @@ export function accessOf({ project, name }: WorkloadCluster): Access {
   return access;
 }
 
-async function listed(client: KubeClient, kind: string): Promise<readonly KubeObject[]> {
-  const found = await client.list("v1", kind);
-  if (!found.ok) throw new Error(found.failure.message);
-  return found.value;
-}
+const listed = (client: KubeClient, kind: string): Promise<readonly KubeObject[]> =>
+  eventually(`a list of ${kind}`, 120, () => client.list("v1", kind).then((found) => (found.ok ? found.value : undefined)));
 
 /** The workers, and the containers that run on them. A restart or a replacement changes an id. */
 async function whatRuns(client: KubeClient): Promise<readonly string[]> {
