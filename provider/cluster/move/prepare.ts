@@ -66,7 +66,7 @@ export interface SnapshotAsked {
 }
 
 /** What the migration still waits for, or null. New machines report only after they have joined, and adopted ones have no such report. */
-export function unprepared(migration: Migration, { nodes, from, to }: Sides, serial: number): string | null {
+function unprepared(migration: Migration, { nodes, from, to }: Sides, serial: number): string | null {
   const reporting = new Set(moveReports([...from, ...to], serial).map(({ name }) => name));
   const expected = [
     ...(migration.from.kind === "adopted" ? [] : membersOf(migration.cluster, migration.from)),

@@ -153,7 +153,7 @@ const verbs: Readonly<Record<string, string>> = {
 };
 
 /** What a member is doing, otherwise what the voters wait for, followed by what the members without a vote say. */
-export function describeProgress(reports: readonly MoveReport[]): string {
+function describeProgress(reports: readonly MoveReport[]): string {
   const acting = reports.find(({ step }) => Object.hasOwn(verbs, step));
   if (acting) return `${acting.name} ${verbs[acting.step]} ${acting.why}`.trim();
   const waits = reports.flatMap(({ name, step, why }) => (step === "outside" ? [`${name}: ${why}`] : step === "wait" ? [why] : []));

@@ -57,7 +57,7 @@ function requestOf(value: ObjectValue): string {
   return canonicalJson([from, to, value.hold]);
 }
 
-const waysOut =
+const finishOrReverse =
   "Apply again with control_plane.move to finish it, or exchange the two places to reverse it (docs/guides/move-control-plane.md).";
 
 async function run({ prior, planned }: ApplyRequest, context: Context, verb: "create" | "update"): Promise<StateResponse> {
@@ -77,7 +77,7 @@ async function run({ prior, planned }: ApplyRequest, context: Context, verb: "cr
   if (result.ok) return { state };
   const why = capital(describeFailure(result.failure));
   if (result.started) {
-    const detail = `${why}. Both places are kept, and the agents continue on their own. ${waysOut}`;
+    const detail = `${why}. Both places are kept, and the agents continue on their own. ${finishOrReverse}`;
     return {
       state: { ...state, state: "moving" },
       diagnostics: [error("move-unfinished", `Cluster ${cluster} is still migrating`, detail)],
@@ -101,7 +101,7 @@ async function letGo({ prior, private: marks }: DeleteRequest, context: Context)
   const destroyed = (shared.tornDown || (facts.ok && facts.value.tornDown)) && migration.from.kind !== "adopted";
   if (unfinished && !destroyed && !shared.restoring && !isLost(cluster)) {
     const target = describeTarget(lease ?? { shard: text(sideOf(prior, "to").shard) });
-    const detail = `Its control plane is migrating to ${target}, and both places may hold etcd's votes. Nothing was deleted. ${waysOut} To delete it all the same, set ${lostVariable}=${cluster} for one run.`;
+    const detail = `Its control plane is migrating to ${target}, and both places may hold etcd's votes. Nothing was deleted. ${finishOrReverse} To delete it all the same, set ${lostVariable}=${cluster} for one run.`;
     return { state: prior, diagnostics: [error("move-unfinished", `Cluster ${cluster} is still migrating`, detail)] };
   }
   const { withdrawFromNodes, withdrawFromShard } = await import("../../cluster/move/request.js");
