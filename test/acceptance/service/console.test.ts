@@ -224,14 +224,15 @@ it("manages keys and role bindings, and shows them in the audit log", async () =
   await accessible("network");
 });
 
-it("starts a rollout in the fleet, and shows the wave at which it halted", async () => {
+it("starts a rollout in the fleet, and shows the wave that failed", async () => {
   await api.call(`POST ${clusters}`, {
     name: "light",
+    spec: { upgrade_policy: { release_channel: "regular" } },
     tags: { "honest-paas/offering": "hosted" },
     node_groups: { many: { scaling_config: { desired_size: 24 } } },
   });
   await api.reaches("ACTIVE", `${clusters}/light/node-groups/many`);
-  lab.set("fail", "honest_cluster");
+  lab.set("fail", "light");
   await link("Fleet").click();
   await button("Start rollout").click();
   await page.getByLabel("Kubernetes patch").fill("1.36.4");

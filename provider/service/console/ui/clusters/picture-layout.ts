@@ -23,7 +23,7 @@ export interface Layout {
   readonly wires: readonly string[];
 }
 
-const [pad, gap, tileHeight, diskHeight, square, leastTile, mostTile] = [12, 8, 46, 24, 26, 116, 190];
+const [pad, gap, tileHeight, diskHeight, square, leastTile, mostTile] = [12, 8, 46, 24, 26, 80, 190];
 
 /** Tiles side by side where they fit, and small squares where there are many. Returns the height that they take. */
 function fill(
@@ -33,7 +33,8 @@ function fill(
   small: boolean,
   below: (block: Block) => Block | undefined,
 ): number {
-  const across = Math.max(1, Math.floor((area.width + gap) / ((small ? square : leastTile + 20) + gap)));
+  const wanted = small ? square : blocks[0]?.kind === "hosted-member" ? leastTile : 136;
+  const across = Math.max(1, Math.floor((area.width + gap) / (wanted + gap)));
   const width = small ? square : Math.min(mostTile, (area.width + gap) / Math.min(across, blocks.length) - gap);
   const height = small ? square : tileHeight;
   const step = height + gap + (blocks.some(below) ? diskHeight + 3 : 0);

@@ -37,7 +37,7 @@ function TileFace({ block, width, height }: Tile) {
       {width > 30 && height > 30 && (
         <>
           <text x={26} y={20} class="title">
-            {fitted(room < 100 ? title.replace("Control plane", "Control") : title, room)}
+            {fitted(room < 100 ? title.replace("Control plane", "CP").replace(/^(Worker|Member) /, "") : title, room)}
           </text>
           <text x={26} y={36}>
             {fitted(block.detail, room)}
@@ -46,7 +46,7 @@ function TileFace({ block, width, height }: Tile) {
       )}
       {width > 30 && height <= 30 && (
         <text x={26} y={16}>
-          {fitted(`${room < 100 ? "etcd" : title} ${block.detail}`, room)}
+          {fitted(room < 100 ? block.detail : `${title} ${block.detail}`, room)}
         </text>
       )}
     </>

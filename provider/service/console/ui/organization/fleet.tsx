@@ -107,7 +107,7 @@ const Shards = ({ items }: AnswerOf<"GET /fleet/shards">) => (
 );
 
 export function FleetPage() {
-  const every = { every: 5_000 };
+  const every = { every: 3_000 };
   const rollouts = useApi("GET /fleet/rollouts", {}, every);
   const start = async (value: (name: string) => string): Promise<undefined> => {
     const soak = value("soak") ? { soak_seconds: Number(value("soak")) * 60 } : {};
@@ -136,7 +136,7 @@ export function FleetPage() {
         </Show>
       </Card>
       <Card title="Clusters that need attention">
-        <Show of={useApi("GET /fleet/issues", {}, { every: 15_000 })}>
+        <Show of={useApi("GET /fleet/issues", {}, every)}>
           {({ items }) => (
             <Table
               name="Clusters that need attention"
