@@ -1,6 +1,7 @@
 // The parts that pages are made of, with their loading, empty and error states.
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { valueAt } from "../../../core/paths.js";
 import type { Loaded } from "./api.js";
 import { Link, type Path } from "./router.js";
 import { Sign, type Tone } from "./signs.js";
@@ -115,6 +116,9 @@ interface TableProps<Row> {
   readonly empty: ComponentChildren;
 }
 
+/** An open dialog must stay with its row when other rows come and go. */
+const keyOf = (row: unknown): string => ["id", "name"].map((key) => valueAt(row, [key])).join("");
+
 export function Table<Row>({ name, rows, columns, empty }: TableProps<Row>) {
   if (rows.length === 0) return typeof empty === "string" ? <p class="empty">{empty}</p> : empty;
   return (
@@ -131,7 +135,7 @@ export function Table<Row>({ name, rows, columns, empty }: TableProps<Row>) {
         </thead>
         <tbody>
           {rows.map((row, n) => (
-            <tr key={n}>
+            <tr key={keyOf(row) || n}>
               {columns.map(([title, cell, style]) => (
                 <td key={title} class={style}>
                   {cell(row)}
