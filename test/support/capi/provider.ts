@@ -83,7 +83,9 @@ export async function startProvider({ client, access, folder }: ApiServer, endpo
 export async function startWorkload(lab: Pick<Lab, "db" | "root">, name: string): Promise<ApiServer> {
   const named = lab.db.selectFrom("resources").select("config").where("kind", "=", "cluster").where("name", "=", name);
   const { config } = await until("the service has the cluster", () => named.executeTakeFirst());
-  const { url: server, ca } = objectAt(objectAt(config.spec, "access_config"), "token_webhook");
+  const { url, ca } = objectAt(objectAt(config.spec, "access_config"), "token_webhook");
+  // The URL names the gateway of a Docker network, which the fake does not create. The lab also listens on loopback.
+  const server = Object.assign(new URL(String(url)), { hostname: "127.0.0.1" }).href;
   const webhook = {
     ...{ "current-context": "w", contexts: [{ name: "w", context: { cluster: "w", user: "w" } }], users: [{ name: "w", user: {} }] },
     clusters: [{ name: "w", cluster: { server, "certificate-authority-data": btoa(String(ca)) } }],
