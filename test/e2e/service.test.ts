@@ -1,5 +1,5 @@
 // `honest-paas serve` from the packed tarball, without set-up, and the unmodified AWS CLI: a real cluster that kubectl reaches by token.
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -10,17 +10,26 @@ import { launchChromium, visit } from "../support/service/browser.js";
 import { until } from "../support/service/client.js";
 import { labelInConsole } from "../support/service/console-scenario.js";
 import { clustersNamed, removeClusters } from "../support/service/docker.js";
+import { outside } from "../support/service/exported.js";
+import { fleetClient } from "../support/service/fleet.js";
 import { type Served, serve } from "../support/service/served.js";
 import { must, packTarball } from "../support/user-project.js";
 
 const name = "e2e-service";
 const folder = mkdtempSync(join(tmpdir(), "hp-serve-"));
 const env: Record<string, string> = { KUBECONFIG: join(folder, "kubeconfig"), AWS_EC2_METADATA_DISABLED: "true" };
+const cli = join(folder, "node_modules/.bin/honest-paas");
 let service: Served;
 let role: string;
 
 const sh = (command: string) => run("sh", ["-c", command], { cwd: folder, env });
 const output = async (command: string): Promise<string> => (await must(sh(command))).stdout.trim();
+
+/** A route of /api/v1 below the cluster, with the key of the AWS profile. */
+function v1(method: string, path: string) {
+  const [, id = "", secret = ""] = /key_id = (\S+)\n.* = (\S+)/.exec(readFileSync(String(env.AWS_CONFIG_FILE), "utf8")) ?? [];
+  return fleetClient(`${service.url}/api/v1/projects/local/clusters/${name}/`, { id, secret }).call(method, path);
+}
 
 /** The CLI's waiters sleep 30 seconds between polls, so they start when the service has logged the end of its `count`th run. */
 async function runs(count: number): Promise<void> {
@@ -35,7 +44,7 @@ beforeAll(async () => {
   chmodSync(folder, 0o711);
   writeFileSync(join(folder, "package.json"), "{}");
   await must(run("npm", ["install", "--offline", "--no-audit", await packTarball(folder)], { cwd: folder }));
-  service = await serve(["--data-dir", join(folder, "data")], { cli: join(folder, "node_modules/.bin/honest-paas") });
+  service = await serve(["--data-dir", join(folder, "data")], { cli });
   const [, config = "", profile = "", account] = await until(
     "the greeting",
     () => /AWS_CONFIG_FILE=(\S+) AWS_PROFILE=(\S+)[\s\S]*?::(\d+):/.exec(service.stdout()) ?? undefined,
@@ -90,17 +99,25 @@ it("shows the cluster in the console, which plans and applies a change", async (
   expect(problems).toEqual([]);
 });
 
-it("deletes everything", async () => {
+it("reports the nodes' health, and exports what plans no change outside", async () => {
+  await eventually("a health check has seen both nodes", 180, async () => {
+    const { issues, nodes } = await v1("GET", "health");
+    return JSON.stringify([issues, (nodes as { ready: boolean }[]).map(({ ready }) => ready)]) === "[[],[true,true]]" || undefined;
+  });
+  await output(`node_modules/.bin/honest-paas serve export --cluster default/local/${name} --out copy --data-dir data`);
+  expect(await (await outside(cli, join(folder, "copy"))).changes()).toBe("");
+});
+
+it("deletes the addon and the node group, and detaches the cluster, which its owner then destroys", async () => {
   await output(`aws eks delete-addon --cluster-name ${name} --addon-name metrics-server --preserve`);
   await output(`aws eks delete-nodegroup --cluster-name ${name} --nodegroup-name workers`);
-  // The two deletions may share a run.
-  await eventually("the cluster's deletion is accepted", 300, async () => {
-    await new Promise((wake) => setTimeout(wake, 2_000));
-    return output(`aws eks delete-cluster --name ${name}`);
-  });
-  await eventually("nothing is left", 300, async () => ((await clustersNamed(name)).length === 0 ? true : undefined));
-  await eventually("the cluster is gone", 60, async () =>
-    (await output("aws eks list-clusters --output text")) === "" ? true : undefined,
-  );
+  const { files } = await eventually("the deletions have ended", 300, () => v1("POST", "detach"));
+  mkdirSync(join(folder, "mine"));
+  for (const [path, text] of Object.entries(files as Record<string, string>)) writeFileSync(join(folder, "mine", path), text);
+  expect(await output(`aws eks delete-cluster --name ${name} --query cluster.status --output text`)).toBe("DELETING");
+  const mine = await outside(cli, join(folder, "mine"));
+  expect(await mine.changes()).toBe("");
+  await mine.destroy();
+  expect(await clustersNamed(name)).toEqual([]);
   expect(service.log()).not.toContain("run failed");
 });
