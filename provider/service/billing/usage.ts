@@ -83,7 +83,8 @@ async function meterRecords(db: Database, projects: ReadonlyMap<string, Named>, 
 export async function monthUsage(db: Database, selection: Selection, lists: readonly PriceList[]): Promise<MonthUsage> {
   const { organization, projectId, month } = selection;
   const all = await db.selectFrom("projects").select(["id", "name"]).where("organization_id", "=", organization.id).execute();
-  const projects = new Map(all.filter(({ id }) => id === (projectId ?? id)).map((project) => [project.id, project]));
+  // FOCUS wants a string, and readers of CSV take twelve digits for a number.
+  const projects = new Map(all.filter(({ id }) => id === (projectId ?? id)).map(({ id, name }) => [id, { id: `project-${id}`, name }]));
   if (projects.size === 0) return { records: [], charges: [], unpriced: [] };
   const [daily, hourly] = [await intervalRecords(db, projects, selection, lists), await meterRecords(db, projects, selection)];
   const hasPrice = ({ meter, hour }: UsageRecord): boolean | undefined => priceListAt(lists, hour)?.prices.has(meter.id);

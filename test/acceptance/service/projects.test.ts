@@ -251,6 +251,7 @@ describe("a month of billing", () => {
         ChargePeriodEnd: "2025-03-21T00:00:00Z",
         BillingAccountName: "acme",
         SubAccountName: "web",
+        SubAccountId: expect.stringMatching(/^project-\d{12}$/),
         Tags: JSON.stringify({ team: 'a,"b"' }),
       },
     ]);

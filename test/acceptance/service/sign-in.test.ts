@@ -37,6 +37,8 @@ let owner: V1;
 /** A host that answers as no issuer should, and one that the operator does not allow. */
 let odd: Awaited<ReturnType<typeof oddHost>>;
 let forbidden: Awaited<ReturnType<typeof oddHost>>;
+/** Of a workload of acme, of another workload at its issuer, and of the same subject at another issuer. */
+let tokens: readonly [string, string, string];
 const secrets = [clientSecret];
 
 async function oddHost(tls: { cert: string; key: string }) {
@@ -78,6 +80,8 @@ beforeAll(async () => {
     startIssuer("127.0.0.1", groups, 3600, { ...client("acme/partners"), conforming: true }),
     startIssuer("127.0.0.1", groups, 3600, client("rival/sso")),
   ]);
+  // At once, because the ports of their redirect URIs are free only until some connection takes them.
+  tokens = [await partners.token("repo:acme/web"), await partners.token("repo:rival/web"), await others.token("repo:acme/web")];
   const tls = await selfSigned("127.0.0.1");
   [odd, forbidden] = [await oddHost(tls), await oddHost(tls)];
   web = await lab.project("acme/web");
@@ -274,7 +278,7 @@ describe("the AWS CLI", () => {
       role: "admin",
       trust: [{ issuer: "partners", subject: "repo:acme/*" }],
     });
-    const [token, arn] = [await partners.token("repo:acme/web"), `arn:aws:iam::${web.id}:role/deploy`];
+    const [[token, another, foreign], arn] = [tokens, `arn:aws:iam::${web.id}:role/deploy`];
     secrets.push(token);
     writeFileSync(file("token"), token);
     const variables = {
@@ -289,11 +293,10 @@ describe("the AWS CLI", () => {
       const body = new URLSearchParams({ Action: "AssumeRoleWithWebIdentity", RoleArn, WebIdentityToken });
       return /<Code>(\w+)/.exec(await (await fetch(service.url, { method: "POST", body })).text())?.[1];
     };
-    const another = await partners.token("repo:rival/web");
     const [head, , signature] = token.split(".");
     expect({
       subject: await refusal(another),
-      issuer: await refusal(await others.token("repo:acme/web")),
+      issuer: await refusal(foreign),
       audience: await refusal(token, arn.replace("deploy", "other")),
       account: await refusal(token, arn.replace("deploy", "admin")),
       signature: await refusal([head, another.split(".")[1], signature].join(".")),
