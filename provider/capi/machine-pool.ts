@@ -35,7 +35,7 @@ export function configChange(
 }
 
 /** Cluster API deletes a Node whose ID leaves the list, so an ID stays as long as its Node exists, even without the label. */
-export const providerIds = (pool: Pool, nodes: readonly KubeObject[]): readonly string[] =>
+const providerIds = (pool: Pool, nodes: readonly KubeObject[]): readonly string[] =>
   nodes
     .flatMap(({ metadata, spec }) => {
       const id = (spec as { providerID?: string } | undefined)?.providerID;
