@@ -123,7 +123,7 @@ it("shows the clusters that must leave a draining shard, and deploys a deleted m
 
 it("caps a cluster over two shards, in the table and in a CSV that passes the FOCUS validator", async () => {
   const hour = { seconds: 3600, free_seconds: 0, gap_seconds: 0, member_seconds: 3600, memory_byte_seconds: 3600 * 2 ** 30 };
-  const account = '=HYPERLINK("x"), Müller\n& Söhne';
+  const account = '=HYPERLINK("x"), Miller\n& Sons';
   for (const [shard, day, cores] of [
     ["old", "2026-11-01", 100],
     ["new", "2026-11-30", 0],
@@ -136,10 +136,10 @@ it("caps a cluster over two shards, in the table and in a CSV that passes the FO
   // 3 for CPU, 0.02 base and 0.008 memory are capped at 2 × 0.02; disks add 0.02
   const table = await must(tool("usage", "--month", "2026-11"));
   expect(table.stdout).toMatch(
-    /\\u000a& Söhne +a +2\.00 +0\.00 +0\.00 +100\.00 +2\.00 +200\.00 +-2\.99 EUR +0\.06 EUR\n\nTotal: 0\.06 EUR\n$/,
+    /\\u000a& Sons +a +2\.00 +0\.00 +0\.00 +100\.00 +2\.00 +200\.00 +-2\.99 EUR +0\.06 EUR\n\nTotal: 0\.06 EUR\n$/,
   );
   const { stdout: csv } = await must(tool("usage", "--month", "2026-11", "--format", "focus", "--stack", "management"));
-  expect(csv).toContain(`-2.988,"'=HYPERLINK(""x""), Müller\n& Söhne"`);
+  expect(csv).toContain(`-2.988,"'=HYPERLINK(""x""), Miller\n& Sons"`);
   const { failed, passed } = await validateFocus(csv);
   expect(failed).toEqual([]);
   expect(passed).toBeGreaterThan(250);

@@ -105,12 +105,15 @@ async function copyCluster(stateFile: string, names: readonly string[], { say, s
   });
 }
 
-async function measureMeter({ api, kubelets }: KwokCluster, signal: AbortSignal): Promise<Pick<FullShard, "meter" | "servingMembers">> {
+async function measureMeter(
+  { api, kubelets, clock }: KwokCluster,
+  signal: AbortSignal,
+): Promise<Pick<FullShard, "meter" | "servingMembers">> {
   const labelSelector = Object.entries(memberSelector)
     .map((label) => label.join("="))
     .join(",");
   const pods = await succeeded(api.client.list("v1", "Pod", { labelSelector, timeoutMs: 120_000 }));
-  const started = Math.floor(Date.now() / 1000 - 60) * 1000;
+  const started = Math.floor(clock.now() / 1000 - 60) * 1000;
   const containers = ["agent", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
   for (const pod of pods)
     kubelets.get(nodeOf(pod))?.pods.set(
@@ -119,20 +122,18 @@ async function measureMeter({ api, kubelets }: KwokCluster, signal: AbortSignal)
     );
   writeFileSync(join(api.folder, "token"), "the fake kubelets take any");
   writeFileSync(join(api.folder, "ca.crt"), api.access.ca_bundle);
-  // One round follows the other by 30 seconds, however long they take here.
-  let now = Date.now();
   const readKubelet = kubeletReader((endpoint) => accountTransport(endpoint, api.folder));
-  const meter = new Meter({ shard, client: api.client, readKubelet, intervalMs: 30_000, now: () => now, target: () => undefined });
+  const meter = new Meter({ shard, client: api.client, readKubelet, intervalMs: 30_000, now: clock.now, target: () => undefined });
   const round = async (flush: boolean): Promise<number> => {
     const begun = performance.now();
-    now += 30_000;
+    clock.advance(30_000);
     const problems = await meter.round(signal, flush);
     if (problems.length > 0) throw new Error(problems.join("\n"));
     return (performance.now() - begun) / 1000;
   };
   await round(false);
   const [observe, write] = [await round(false), await round(true)];
-  const charged = (await readUsage({ shard, client: api.client }, monthOf(now - 1000))).filter(({ hours }) =>
+  const charged = (await readUsage({ shard, client: api.client }, monthOf(clock.now() - 1000))).filter(({ hours }) =>
     Object.values(hours).some(({ seconds, cpu_milliseconds, disk_mib_seconds }) => seconds * cpu_milliseconds * disk_mib_seconds > 0),
   );
   return {
@@ -154,7 +155,7 @@ async function fill(cluster: KwokCluster, options: FullShardOptions): Promise<Fu
     mkdirSync(cwd);
     writeFileSync(
       join(cwd, "main.tf.json"),
-      JSON.stringify({ terraform: { required_providers: { honest: { source: "honest-paas/honest" } } }, resource }),
+      JSON.stringify({ terraform: { required_providers: { honest: { source: "honest-paas/honest" } } }, resource }, null, 1),
     );
     const terraform = (...args: string[]): Promise<Finished> => run("terraform", [...args, "-no-color", "-input=false"], { cwd, env });
     await must(terraform("init", `-plugin-dir=${plugins}`));

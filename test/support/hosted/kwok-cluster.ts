@@ -7,6 +7,7 @@ import { mirroredBinary } from "../../../provider/mirror/build.js";
 import { runProgram } from "../../../provider/mirror/program.js";
 import { componentsOf } from "../../../provider/mirror/versions.js";
 import { type ApiServer, startApiServer } from "../api-server.js";
+import { type TestClock, testClock } from "../clock.js";
 import { kwokBuild, kwokProgram } from "../kwok-program.js";
 import { addNode, succeeded } from "./bare-shard.js";
 import { type FakeKubelet, fakeKubelet } from "./fake-kubelet.js";
@@ -15,11 +16,19 @@ export interface KwokCluster {
   readonly api: ApiServer;
   /** By node name. kwok has no summary API. */
   readonly kubelets: ReadonlyMap<string, FakeKubelet>;
+  /** Of the kubelets. */
+  readonly clock: TestClock;
   close(): Promise<void>;
 }
 
-/** Of kwok's own stages, which come with its module. */
-const stages = ["pod/fast/pod-ready", "pod/fast/pod-delete", "volume/fast/pvc-provision", "volume/fast/pv-bind"];
+/** Of kwok's own stages, which come with its module. The nodes are Ready already, but without a stage for them it manages no pod. */
+const stages = [
+  "node/fast/node-initialize",
+  "pod/fast/pod-ready",
+  "pod/fast/pod-delete",
+  "volume/fast/pvc-provision",
+  "volume/fast/pv-bind",
+];
 
 export async function startKwokCluster(nodes: number, log: (line: string) => void): Promise<KwokCluster> {
   const kwok = await kwokProgram(log);
@@ -35,6 +44,7 @@ export async function startKwokCluster(nodes: number, log: (line: string) => voi
 
   const api = await startApiServer(["--disable-admission-plugins=TaintNodesByCondition"]);
   const kubelets = new Map<string, FakeKubelet>();
+  const clock = testClock();
   const children: ChildProcess[] = [];
   const close = async (): Promise<void> => {
     const running = children.filter((child) => child.exitCode === null && child.signalCode === null);
@@ -44,7 +54,7 @@ export async function startKwokCluster(nodes: number, log: (line: string) => voi
   };
   try {
     await inParallel([...Array(nodes).keys()], 8, async (n) => {
-      const [name, kubelet] = [`node-${n}`, await fakeKubelet(api, Date.now)];
+      const [name, kubelet] = [`node-${n}`, await fakeKubelet(api, clock.now)];
       kubelets.set(name, kubelet);
       const labels = { "kubernetes.io/hostname": name, "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "abc"[n % 3] };
       await addNode(api.client, name, { kubeletPort: kubelet.port, labels });
@@ -74,5 +84,5 @@ export async function startKwokCluster(nodes: number, log: (line: string) => voi
     "--cidr=10.244.0.0/16",
     ...stages.map((name) => `--config=${join(Dir, "kustomize/stage", name)}.yaml`),
   );
-  return { api, kubelets, close };
+  return { api, kubelets, clock, close };
 }
