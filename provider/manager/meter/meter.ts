@@ -35,7 +35,6 @@ const messageOf = (cause: unknown): string => (cause instanceof Error ? cause.me
 
 export class Meter {
   private readonly entries = new Map<string, Entry>();
-  private mustLoad = true;
   private archiveAt = 0;
 
   constructor(private readonly options: MeterOptions) {}
@@ -45,7 +44,7 @@ export class Meter {
     const problems: string[] = [];
     const note = (cause: unknown): void => void problems.push(messageOf(cause));
     try {
-      if (this.mustLoad) await this.load(signal, note);
+      await this.load(signal, note);
       const at = Math.floor(this.options.now() / 1000) * 1000;
       const { clusters, unread } = await observeShard(this.options, at, signal);
       // kubelets that a shutdown cut off are no gap
@@ -61,20 +60,24 @@ export class Meter {
     return problems;
   }
 
+  /** Takes over what another meter has written, such as the last records of the pod that this one replaces. */
   private async load(signal: AbortSignal, note: (cause: unknown) => void): Promise<void> {
     const { client, shard, now } = this.options;
     const call = { namespace: usageNamespace(shard), labelSelector: `${usageLabel}=open`, signal };
-    for (const object of orThrow(await client.list("v1", "ConfigMap", call), "read the usage records")) {
+    const list = async (metadataOnly: boolean) =>
+      orThrow(await client.list("v1", "ConfigMap", { ...call, metadataOnly }), "read the usage records");
+    const versions = new Set((await list(true)).map(({ metadata }) => metadata.resourceVersion));
+    for (const [uid, { version }] of this.entries) if (!versions.delete(version)) this.entries.delete(uid);
+    for (const object of versions.size > 0 ? await list(false) : []) {
       try {
         const record = parseOpen(object);
         if (!this.entries.has(record.uid))
           this.entries.set(record.uid, { record, version: object.metadata.resourceVersion, syncedAt: now() });
       } catch (cause) {
-        // It stays as it is: creating its replacement conflicts, which leads here again.
+        // It stays as it is, because creating its replacement conflicts.
         note(cause);
       }
     }
-    this.mustLoad = false;
   }
 
   private add(clusters: ReadonlyMap<string, Observation>, at: number): void {
@@ -117,7 +120,6 @@ export class Meter {
       : client.replace(over(entry.version), { signal }));
     if (!written.ok && (isConflict(written.failure) || (entry.version !== undefined && isNotFound(written.failure)))) {
       this.entries.delete(entry.record.uid);
-      this.mustLoad = true;
       return false;
     }
     entry.version = orThrow(written, `write the usage record ${wanted.metadata.name}`).metadata.resourceVersion;

@@ -165,6 +165,15 @@ it("counts once with two meters, whether they take turns or write at the same mo
   expect({ seconds: sum.seconds + sum.gap_seconds, cpu: sum.cpu_milliseconds }).toEqual({ seconds: 250, cpu: 125_000 });
 });
 
+it("leaves no gap when it starts before the meter that it replaces has stopped", async () => {
+  const [old, next] = [meter(), meter()];
+  await after(0, old);
+  await after(10, next);
+  await after(10, old, true);
+  await after(20, next, true);
+  expect(await total()).toEqual(charged(40));
+});
+
 it("recovers CPU time after a gap of its own or of the kubelet, and guesses no memory", async () => {
   const one = meter();
   await after(0, one);
