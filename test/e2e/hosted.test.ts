@@ -5,12 +5,14 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Management, managementCluster } from "../support/hosted/management.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { bootstrap } from "./hosted/bootstrap.js";
+import { meter } from "./hosted/meter.js";
 import type { HostedScenario, Hosting } from "./hosted/scenario.js";
 import { withoutWorkers } from "./hosted/without-workers.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
 const scenarios: Readonly<Record<string, HostedScenario>> = {
   bootstrap,
+  meter,
   withoutWorkers,
 };
 
