@@ -1,8 +1,10 @@
-"""Duties towards the member's own cluster: certificate requests, and the endpoints of the `kubernetes` Service."""
+"""Duties towards the member's own cluster: certificate requests, the endpoints of the `kubernetes` Service, and restored Nodes."""
 
 from __future__ import annotations
 
+import backup
 import csr
+import target
 from api import Api
 from honest.host import now as timestamp
 from honest.shapes import Document
@@ -58,6 +60,25 @@ class Endpoints:
         if not settings["move"] and wanted != self.applied:
             self.api.call("DELETE", SLICES + MIGRATION_SLICE)
         self.applied, self.due = wanted, now + APPLY_SECONDS
+
+    def notes(self) -> dict[str, str]:
+        return {}
+
+
+class RestoredNodes:
+    """A snapshot of a dedicated control plane brings back the Nodes of its machines, which would stay NotReady for ever."""
+
+    def __init__(self, member: Member, api: Api) -> None:
+        self.member, self.api, self.done = member, api, False
+
+    def round(self, now: float) -> None:
+        number = self.member.doc["etcd"]["number"]
+        if self.done or not number or self.member.settings["move"]:
+            return
+        for node in self.api.get(backup.NODES)["items"]:
+            if target.said(node, "honest-paas.dev/etcd").get("number") in range(number):
+                self.api.call("DELETE", "/api/v1/nodes/" + node["metadata"]["name"])
+        self.done = True
 
     def notes(self) -> dict[str, str]:
         return {}

@@ -25,7 +25,7 @@ from api_server_duty import ApiServer
 from backup import Backup
 from heal import OUTSIDE
 from member import AGENT_PORT, API_PORT, VOLUME, Duty, Member, load_document
-from member_cluster import Approval, Endpoints
+from member_cluster import Approval, Endpoints, RestoredNodes
 from member_health import Health
 from member_management import Management
 from member_membership import Membership, before_etcd_stops
@@ -127,6 +127,7 @@ def main() -> None:
     always += member_migration.duties(member)
     voting: list[Duty] = [Snapshots(member, namespace, policy)]
     serving: list[Duty] = [measured, Approval(cluster), Endpoints(member, cluster), ApiServer(namespace, member.doc, member.name)]
+    serving.append(RestoredNodes(member, cluster))
     report = Report(member, cluster, always + voting + serving, probe)
     for duty in [*always, report]:
         keep_running(duty, lambda: True)

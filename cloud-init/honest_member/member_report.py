@@ -70,7 +70,8 @@ class Report:
         if not changed and now < self.due <= now + REPORT_SECONDS:
             return
         member.report_now.clear()
-        unready = member.waiting or self.probe()
+        why = None if member.waiting else self.probe()
+        unready = member.waiting or (why and "its API server is not ready: " + why)
         self.ready, self.seen = unready is None, snapshots
         self.due = now + (REPORT_SECONDS if self.ready else UNREADY_SECONDS)
         report = report_of(member, notes, unready, self.booted_at)

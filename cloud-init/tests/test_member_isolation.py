@@ -20,6 +20,7 @@ import events
 import member_egress
 import policy
 from lease import Lease
+from member_cluster import RestoredNodes
 from member_namespace import Namespace
 
 
@@ -71,3 +72,12 @@ def test_an_issuer_is_tunnelled_whatever_its_name(monkeypatch, host):
 def test_an_issuer_cannot_redirect_to_another_scheme(url):
     with pytest.raises(urllib.error.URLError, match="unknown url type"):
         member_egress.fetch(urllib.request.Request(url), ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
+
+
+@pytest.mark.parametrize(("move", "deleted"), [(None, ["/api/v1/nodes/restored"]), ("joins", [])])
+def test_only_control_plane_nodes_from_before_a_restore_are_deleted(move, deleted):
+    notes = {"restored": '{"number": 0}', "current": '{"number": 1}', "labelled-worker": "{}"}
+    cluster = Recorder()
+    cluster.get = lambda _: {"items": [{"metadata": {"name": n, "annotations": {"honest-paas.dev/etcd": t}}} for n, t in notes.items()]}
+    RestoredNodes(SimpleNamespace(doc={"etcd": {"number": 1}}, settings={"move": move}), cluster).round(0)
+    assert [path for _, path, _ in cluster.calls] == deleted

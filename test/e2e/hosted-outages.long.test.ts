@@ -9,7 +9,6 @@ describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluste
   let management: Management;
   let members: Members;
   const nodes = async () => (await members.kubectl("get", "pods", "-o", "jsonpath={.items[*].spec.nodeName}")).split(" ");
-  const machineOf = (node: string): string => node.replace(/-\w{5}$/, "");
 
   beforeAll(async () => {
     management = await managementCluster(2);
@@ -37,7 +36,7 @@ describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluste
   });
 
   it("serves while the management API is down, and restarts a member's containers", async () => {
-    const [controlPlane, worker] = [`${management.cluster.name}-cp-a`, machineOf((await nodes())[0] ?? "")];
+    const [controlPlane, worker] = [`${management.cluster.name}-cp-a`, (await nodes())[0] ?? ""];
     const manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     const running = async (name: string) =>
       (await on(worker, "crictl", "ps", "-q", "--name", `^${name}$`, "--label", "io.kubernetes.pod.name=member-a-0")).trim();

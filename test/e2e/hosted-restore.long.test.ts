@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
 import { targetSource } from "../../provider/cluster/snapshots/restore.js";
 import { run } from "../support/demo-project.js";
@@ -139,8 +139,10 @@ describe.skipIf(missing)("snapshots of a hosted control plane", () => {
       await project.kubectl("create", "secret", "generic", "on-machine");
       const taken = await uploadedAfter(stamp());
       expect(taken).toMatch(/-cp-a$/);
+      vi.stubEnv("HONEST_PAAS_LOST", `${name}-cp-a`);
       await apply({ control_plane: hosted(3), backup: backupTo(s3.endpoint), restore: await restoreOf(3, taken) });
     } finally {
+      vi.unstubAllEnvs();
       relay.close();
     }
     expect(await names()).toEqual(["kept", "on-machine"]);

@@ -3,7 +3,7 @@ import { hostedLabels, type MemberLetter, memberLetters, memberName, memberSelec
 import type { CallOptions, KubeClient } from "../../kube/client.js";
 import type { KubeObject } from "../../kube/object.js";
 import { type Outcome, ok } from "../../kube/outcome.js";
-import { readiness, record, string } from "../facts/node-status.js";
+import { agentStatus, readiness, record, string } from "../facts/node-status.js";
 import type { Placement } from "./input.js";
 import { revisionLabel } from "./layout.js";
 import { readMemberNodes } from "./reports.js";
@@ -44,8 +44,10 @@ function unreadyReason(pod: KubeObject | undefined, report: KubeObject | undefin
     if (ready !== true && ended.reason) return `${name} ended with ${ended.reason}: ${lastLine(ended.message)}`;
     if (waiting.message) return `${name} waits with ${waiting.reason}: ${lastLine(waiting.message)}`;
   }
-  const hasStarted = record(containers[0]?.state).running !== undefined;
-  return hasStarted && report && !readiness(report).ready ? readiness(report).reason.replace(/^Member: /, "") : "its pod is starting";
+  const etcd = containers.find(({ name }) => name === "etcd");
+  if (record(etcd?.state).running && etcd?.started !== true) return "its etcd is a learner or has no quorum";
+  const isCurrent = report !== undefined && agentStatus(report)?.machineId === pod.metadata.uid;
+  return isCurrent && !readiness(report).ready ? readiness(report).reason.replace(/^Member: /, "") : "its pod is starting";
 }
 
 /** The members that have a StatefulSet, by letter. */
