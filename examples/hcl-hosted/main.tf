@@ -28,6 +28,9 @@ resource "honest_node_group" "members" {
   cluster        = honest_cluster.management.handle
   name           = "members"
   scaling_config = { desired_size = 1 }
+
+  # A new member gets its volume up to 10 s sooner.
+  component_flags = { "kubelet.node-status-update-frequency" = "1s" }
 }
 
 resource "honest_shard" "one" {

@@ -15,7 +15,11 @@ const management = new Cluster(stack, "management", {
   // for a trial: lets terraform destroy delete it
   deletionProtection: false,
 });
-management.addNodeGroup("members", { scalingConfig: { desiredSize: 1 } });
+management.addNodeGroup("members", {
+  scalingConfig: { desiredSize: 1 },
+  // a new member gets its volume up to 10 s sooner
+  componentFlags: { "kubelet.node-status-update-frequency": "1s" },
+});
 
 const shard = new Shard(stack, "one", { cluster: management });
 

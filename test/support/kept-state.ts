@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { bundleOf } from "../../provider/pki/bundle.js";
 import { createPki } from "../../provider/pki/create.js";
+import type { ObjectValue } from "../../provider/terraform/framework/value.js";
 
 export interface KeptState {
   /** Version of the kit that wrote it. */
@@ -15,6 +16,18 @@ export interface KeptState {
 const folder = new URL("./states/", import.meta.url);
 export const keptStates = (): readonly string[] => readdirSync(folder).filter((name) => name.endsWith(".json"));
 export const readKept = (name: string): KeptState => JSON.parse(readFileSync(new URL(name, folder), "utf8")) as KeptState;
+
+export interface KeptObject {
+  readonly type: string;
+  readonly schema_version: number;
+  readonly attributes: ObjectValue;
+}
+
+/** Single resources of hosted control planes, of all versions. */
+export const keptHostedObjects = (): readonly KeptObject[] =>
+  readdirSync(new URL("hosted/", folder)).flatMap(
+    (name) => JSON.parse(readFileSync(new URL(`hosted/${name}`, folder), "utf8")) as KeptObject[],
+  );
 
 type Leaf = (text: string) => string;
 

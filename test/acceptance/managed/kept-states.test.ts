@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import type { Inventory } from "../../../provider/managed/instance.js";
 import { loadProvider } from "../../../provider/provider.js";
 import { version } from "../../../provider/version.js";
-import { blanked, filled, keptStates, mapTexts, readKept } from "../../support/kept-state.js";
+import { blanked, filled, keptHostedObjects, keptStates, mapTexts, readKept } from "../../support/kept-state.js";
 import { blocks, type Managed, managed } from "./fixture.js";
 
 let m: Managed;
@@ -88,7 +88,8 @@ describe.each(keptStates())("a state of %s", (file) => {
 
 it("every type has a state of its schema's version", async () => {
   const { resources } = await loadProvider();
-  const kept = keptStates().flatMap((file) => versionsIn(readKept(file).state));
+  const hosted = keptHostedObjects().map(({ type, schema_version }) => `${type} ${schema_version}`);
+  const kept = [...keptStates().flatMap((file) => versionsIn(readKept(file).state)), ...hosted];
   expect(kept).toEqual(expect.arrayContaining(resources.map(({ name, schema }) => `${name} ${schema.version}`)));
 });
 

@@ -1,6 +1,6 @@
 // Sample changes of a hosted control plane and of a migration.
 import type { CloudName } from "../../../constructs/spec/defaults.js";
-import { hostedInput, shardOn } from "../hosted/specs.js";
+import { hostedInput, managementAccess, shardOn } from "../hosted/specs.js";
 import type { Patch, Sample } from "./samples.js";
 
 export function hostedSamples(cloud: CloudName): Readonly<Record<string, Sample>> {
@@ -12,9 +12,14 @@ export function hostedSamples(cloud: CloudName): Readonly<Record<string, Sample>
   const toHosted = patch({ move: { from: "dedicated" } });
   const ofShard = (holder: string, given: Patch): Readonly<Record<string, Sample>> => {
     const { gateway } = shardOn(cloud);
+    const other = managementAccess(1);
     const values = {
-      ...{ "access.endpoint": "https://127.0.0.1:2", "access.server_name": "api.example.com", "access.ca_bundle": "other" },
-      ...{ "access.client_ca_cert": "other", "access.client_ca_key": "other", "gateway.addresses": [...gateway.addresses, "10.97.0.13"] },
+      ...{ "access.endpoint": "https://127.0.0.1:2", "access.server_name": "api.example.com", "access.ca_bundle": other.ca_bundle },
+      ...{
+        "access.client_ca_cert": other.client_ca_cert,
+        "access.client_ca_key": other.client_ca_key,
+        "gateway.addresses": [...gateway.addresses, "10.97.0.13"],
+      },
       ...{ "gateway.cidr": "10.97.0.0/23", "gateway.network_id": "other", "gateway.subnet_id": "other", "gateway.cluster": "other" },
     };
     return Object.fromEntries(Object.entries(values).map(([field, to]) => [`control_plane.${holder}.shard.${field}`, { given, to }]));

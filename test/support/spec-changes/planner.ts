@@ -40,7 +40,7 @@ const slotOutputs = (slot: ObjectValue): ObjectValue => ({
   ...{ slot: 0, storage_class: null, node_selector: {}, in_sync: true },
 });
 
-async function vendors(): Promise<VendorOf> {
+export async function vendors(): Promise<VendorOf> {
   // The plan of honest_addon would download the samples' charts. Its schema alone decides what replaces it.
   const resources = (await loadProvider()).resources.map(({ plan, ...rest }) =>
     plan && rest.name !== "honest_addon" ? { ...rest, plan } : rest,

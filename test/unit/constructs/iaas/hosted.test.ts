@@ -61,7 +61,7 @@ describe.each<CloudName>(["local", "openstack", "aws", "k2", "hcloud"])("on %s",
 
   it("gives node groups nothing of the management cluster", () => {
     const shared = forGroups(hostedInput(cloud) as Json);
-    expect(JSON.stringify(shared)).not.toMatch(/management|10\.97\./);
+    expect(JSON.stringify(shared)).not.toMatch(/-----BEGIN|management|10\.97\./);
     expect(problemsOf(shared)).toEqual([]);
   });
 });
@@ -95,7 +95,7 @@ it("has both ends of a migration behind the load balancer, with a listener for e
 });
 
 it("shows no key of the management cluster in a preview", () => {
-  expect(JSON.stringify(resourcesOf(hostedInput("preview", { move: { from: "dedicated" } })))).not.toContain("management key");
+  expect(JSON.stringify(resourcesOf(hostedInput("preview", { move: { from: "dedicated" } })))).not.toContain("-----BEGIN");
 });
 
 describe("refuses", () => {
