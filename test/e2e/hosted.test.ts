@@ -6,11 +6,13 @@ import { type Management, managementCluster } from "../support/hosted/management
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { bootstrap } from "./hosted/bootstrap.js";
 import { meter } from "./hosted/meter.js";
+import { migration } from "./hosted/migration.js";
 import type { HostedScenario, Hosting } from "./hosted/scenario.js";
 import { withoutWorkers } from "./hosted/without-workers.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
 const scenarios: Readonly<Record<string, HostedScenario>> = {
+  migration,
   bootstrap,
   meter,
   withoutWorkers,
@@ -50,7 +52,8 @@ afterAll(async () => {
 for (const [title, scenario] of chosen) describe(title, () => scenario.tests(hosting));
 
 it("refuses to destroy the shard or the management cluster while they host a control plane", async () => {
-  for (const project of [shard.project, management.cluster.project]) {
+  // A kept management cluster may have an older provider.
+  for (const project of [shard.project, ...(process.env.HONEST_MANAGEMENT ? [] : [management.cluster.project])]) {
     const plan = await project.terraform(["plan", "-destroy", "-refresh=false", "-lock=false", "-no-color", "-input=false"]);
     expect(plan.stderr).toContain("Code: shard-has-tenants");
   }

@@ -59,6 +59,10 @@ export function settingsFrom(flags: FlagValues, before: Settings | undefined): S
   const hosted = has(flags, "hosted") || base.hosted === true;
   if (hosted && before && !before.hosted)
     throw new UserError("--hosted applies to a new demo, and this folder has one with a dedicated control plane. Run demo destroy first.");
+  if (hosted && before && version !== before.version)
+    throw new UserError(
+      `--version is ${version}, but the management cluster of this demo has only the images of ${before.version}. Run demo destroy first.`,
+    );
   if (hosted && workers === 0) throw new UserError("--workers is 0, but the test workload of --hosted needs a worker. Allowed: 1 to 20.");
   return { controlPlanes, workers, version, ...(full ? { full } : {}), ...(hosted ? { hosted } : {}) };
 }

@@ -25,7 +25,7 @@ export async function readStatus(
   const known = clusterState(state, access.cluster);
   const client = clientOf(access);
   try {
-    const members = Math.max(1, controlPlaneNames(known).length);
+    const members = controlPlaneNames(known).length;
     const [autoscaling, addons, snapshot, served, running] = await Promise.all([
       readAutoscaling(client, signal),
       readAddonReports(client, state, access.cluster, signal),

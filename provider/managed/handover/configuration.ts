@@ -13,7 +13,7 @@ export const labelOf = (name: string): string => (/^[0-9-]/.test(name) ? `c_${na
 
 /** A tag or label may have the name of a secret field. */
 const isSecret = (path: readonly string[]): boolean =>
-  ["addons", "audit", "backup", "restore"].includes(path[0] ?? "") &&
+  (["addons", "audit", "backup", "restore", "cloud_integration", "cloudIntegration"].includes(path[0] ?? "") || path[2] === "shard") &&
   secretNames.includes((path.at(-1) ?? "").replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
 
 /** Returns the expression that replaces a secret. */

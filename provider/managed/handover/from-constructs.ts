@@ -39,8 +39,11 @@ export function fromConstructs(state: StateFile, stack: StackJson, wanted: strin
   const placed = (name: string): string => resources.get(name)?.address ?? `${cluster}/${name}`;
   const held = new Map(state.resources.filter(({ mode, module }) => mode === "managed" && !module).map((one) => [addressOf(one), one]));
 
-  const barrier = resources.get(barrierName);
-  const all = expressionValues(barrier?.json ?? {}, currentOf(held.get(barrier?.address ?? ""))?.attributes ?? {});
+  // A slot has the keys of its shard.
+  const holders = [...resources].filter(([name, { address }]) => name === barrierName || address.startsWith("honest_hosted_slot."));
+  const all = new Map(
+    holders.flatMap(([, { address, json }]) => [...expressionValues(json, currentOf(held.get(address))?.attributes ?? {})]),
+  );
   const known = new Map([...secretsOnly(given.input, all), ...addonValues(given, (address) => currentOf(held.get(address))?.attributes)]);
   // The constructs turn the autoscaler on for a group. honest_cluster does not see the groups, so it must be told.
   const autoscaler = Object.values(given.groups).some((group) => isAutoscaled(group as object)) ? { autoscaler: {} } : {};
@@ -102,6 +105,7 @@ function secretsOnly(input: Json, known: ReadonlyMap<string, unknown>): Readonly
   };
   collect(input.backup);
   collect(input.audit);
+  collect(input.control_plane);
   return new Map([...known].filter(([expression]) => secrets.has(expression)));
 }
 

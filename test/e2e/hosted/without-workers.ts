@@ -29,7 +29,7 @@ export const withoutWorkers: HostedScenario = {
     afterAll(() => project?.close());
 
     it("bootstraps from HCL without any machine, serves its API and plans no change", async () => {
-      project = await hclProject(`${hosting.tenant.name}-api`);
+      project = await hclProject(`${hosting.tenant.name}-bare`);
       writeFileSync(join(project.dir, "main.tf"), configuration);
       writeFileSync(join(project.dir, "terraform.tfvars.json"), JSON.stringify({ shard: hosting.shard.input }), { mode: 0o600 });
       expect((await project.terraform("plan", "-input=false")).stdout).not.toContain("PRIVATE KEY");

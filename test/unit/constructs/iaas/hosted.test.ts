@@ -9,6 +9,7 @@ import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { parse } from "../../../../constructs/spec/parse.js";
 import { forGroups } from "../../../../provider/managed/evaluate.js";
 import { inOrder } from "../../../../provider/managed/graph.js";
+import { constructsProgram, managedConfiguration } from "../../../../provider/managed/handover/configuration.js";
 import type { Json } from "../../../../provider/managed/input.js";
 import { specOf } from "../../../support/blueprint.js";
 import { inputOf } from "../../../support/cloud-specs.js";
@@ -118,4 +119,10 @@ describe("refuses", () => {
     ["field.missing cloud_integration.credentials.access_key_id", hostedInput("aws", {}, { cloud_integration: {} })],
   ];
   it.each(cases)("%s", (problem, input) => expect(problemsOf(input)[0]).toBe(problem));
+});
+
+it("prints no key of the management cluster in the configuration of a handover", () => {
+  const found = { cluster: "demo", input: hostedInput("local") as Json, groups: {} };
+  expect(managedConfiguration(found, "demo.bundle")).toContain("= var.control_plane_hosted_shard_access_client_ca_key");
+  expect(managedConfiguration(found, "demo.bundle") + constructsProgram(found)).not.toContain("-----BEGIN");
 });
