@@ -138,7 +138,7 @@ it("shows the same cluster in the EKS API, its history, and its HCL without the 
     ...{ instanceTypes: ["t3.medium"], subnets: ["subnet-a", "subnet-b", "subnet-c"] },
     scalingConfig: { desiredSize: 3 },
   });
-  const [updateId] = (await eks.call("ListUpdates", { name: "shop" })) as unknown as readonly string[];
+  const [updateId] = (await eks.call("ListUpdates", { name: "shop" })).updateIds as readonly string[];
   expect(await eks.call("DescribeUpdate", { name: "shop", updateId })).toMatchObject({ type: "ConfigUpdate", status: "Successful" });
   const { items } = await api.call(`GET ${clusters}/shop/history`);
   expect(items.map(({ operation }) => operation)).toEqual(["UpdateCluster", "UpdateNodeGroup", "CreateAddon", "ApplyPlan"]);
