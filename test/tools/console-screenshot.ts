@@ -19,7 +19,7 @@ try {
   const link = await until("the greeting", () => /Sign in: +(\S+)/.exec(service.stdout())?.[1]);
   writeFileSync(file, JSON.stringify({ billing, organizations: { default: { projects: { local: { ...localSettings, ...generous } } } } }));
   execFileSync(process.execPath, [builtCli, "serve", "apply", "--file", file, ...data]);
-  const { page } = await visit(browser, link, { viewport: { width: 1_360, height: 830 } });
+  const { page } = await visit(browser, link, { viewport: { width: 1_360, height: 760 } });
   await page.getByRole("link", { name: "Create cluster" }).click();
   await page.getByLabel("Name", { exact: true }).fill("shop");
   await page.getByRole("option", { name: /^Control plane a/ }).waitFor();

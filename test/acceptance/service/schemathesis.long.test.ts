@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => lab?.close());
 
-const examples = process.env.HONEST_FUZZ_EXAMPLES ?? "25";
+const examples = process.env.HONEST_FUZZ_EXAMPLES ?? "50";
 
 /** Parameters name what exists, so that requests get past a 404. Those that would end the test's own access name something else. */
 const configuration = (plan: unknown): string => `
@@ -22,7 +22,12 @@ const configuration = (plan: unknown): string => `
 "path.project" = "web"
 "path.cluster" = "shop"
 "path.plan" = "${plan}"
+"path.shard" = "default"
 "query.timeout" = 0
+
+[checks.ignored_auth]
+# It takes the 429 after twenty wrong keys for a failure. roles.test.ts calls every route without credentials.
+enabled = false
 
 [checks.positive_data_acceptance]
 # A schema cannot say which versions, zones or names a project has.
@@ -52,9 +57,9 @@ include-operation-id = ["DescribeAddon", "UpdateAddon"]
 parameters = { "path.name" = "metrics-server" }
 `;
 
-it("answers every generated request as its OpenAPI document says", { timeout: 3_000_000 }, async () => {
+it.each(["coverage", "fuzzing"])("answers each request of the %s phase as its OpenAPI document says", async (phase) => {
   await declare(lab.db, lab.vault, { billing }, {});
-  const [{ keys }, service] = await Promise.all([lab.project("acme/web", generous), lab.start(...patient)]);
+  const [{ keys }, service] = await Promise.all([lab.project(`${phase}/web`, generous), lab.start(...patient)]);
   const api = v1Client(service.url, keys.admin);
   await api.call("POST /projects/web/clusters", { name: "shop", node_groups: { workers: {} }, addons: { "metrics-server": {} } });
   await api.call("POST /projects/web/clusters", { name: "spare" });
@@ -64,7 +69,7 @@ it("answers every generated request as its OpenAPI document says", { timeout: 3_
 
   const { code, stdout, stderr } = await run(process.execPath, [
     ...["test/tools/python.mjs", "schemathesis.cli", "--config-file", file, "run", `${service.url}/api/v1/openapi.json`],
-    ...["--header", `Authorization: Bearer ${keys.admin.id}:${keys.admin.secret}`, "--checks", "all", "--phases", "coverage,fuzzing"],
+    ...["--header", `Authorization: Bearer ${keys.admin.id}:${keys.admin.secret}`, "--phases", phase],
     ...["--max-examples", examples, "--generation-database", "none", "--no-shrink", "--continue-on-failure", "--request-timeout", "120"],
     ...["--suppress-health-check", "all", "--report", "junit", "--report-junit-path", report],
   ]);
@@ -78,4 +83,5 @@ it("answers every generated request as its OpenAPI document says", { timeout: 3_
   expect(code, stderr).toBe(0);
   expect(readFileSync(report, "utf8").match(/<testcase /g)).toHaveLength(allRoutes.length);
   expect((await api.call("GET /self")).name).toBe("admin");
+  await service.end();
 });
