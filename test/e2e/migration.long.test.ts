@@ -45,7 +45,9 @@ describe.each([1, 3])("with %i members", (replicas) => {
         cluster,
         [..."abc".slice(0, replicas)].map((letter) => `${cluster.name}-${to}-${letter}`),
       );
-      await cluster.kubectl("-n", "kube-system", "logs", "daemonset/kube-proxy", "--tail=1");
+      // The pods of a deleted node are listed for another minute.
+      const logs = async () => (await cluster.project.kubectl(["-n", "kube-system", "logs", "deployment/coredns", "--tail=1"])).code;
+      await expect.poll(logs, { timeout: 120_000, interval: 2_000 }).toBe(0);
       expect(written.longestGapMs).toBeLessThanOrEqual(2_000);
     }, 1_200_000);
 });
