@@ -119,7 +119,7 @@ it("streams progress from any API process, and resumes after the last event that
     const lines = await stream(first);
     return lines.at(-1).message.includes("update started") && lines;
   });
-  expect(seen.map(({ kind }) => kind)).toEqual(["started", "line"]);
+  expect(seen.map(({ kind }: Json) => kind)).toEqual(["started", "line"]);
   await api.call(`PATCH ${clusters}/shop`, { spec: { backup: { keep: 3 } } });
   expect((await api.call(`GET ${clusters}/shop/waiting`)).items.map(({ name, reason }) => `${name}: ${reason}`)).toEqual([
     "shop: It waits for the run that is in progress.",
