@@ -1,4 +1,6 @@
 // Slots against a real API server, which decides the races and validates the objects.
+import { rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { applySlot, claimSlot } from "../../../provider/cluster/shard/occupy.js";
 import type { ShardSettings } from "../../../provider/cluster/shard/settings.js";
@@ -6,6 +8,10 @@ import { shardObjects } from "../../../provider/cluster/shard/shard-objects.js";
 import { listClaims, type Tenant } from "../../../provider/cluster/shard/slots.js";
 import { describeFailure, type Outcome } from "../../../provider/kube/outcome.js";
 import { type ApiServer, startApiServer } from "../../support/api-server.js";
+import { run } from "../../support/demo-project.js";
+import { hclProject } from "../../support/hcl-project.js";
+
+const cli = resolve(import.meta.dirname, "../../../dist/cli/honest-paas.js");
 
 let server: ApiServer;
 beforeAll(async () => {
@@ -70,4 +76,32 @@ it("keeps its node ports through a migration and the loss of a Service", async (
   expect(must(await server.client.list("v1", "Service", scope)).map(({ metadata }) => metadata.name)).toEqual(["api", "konnectivity"]);
   const [policy] = must(await server.client.list("networking.k8s.io/v1", "NetworkPolicy", scope));
   expect(JSON.stringify(policy?.spec)).toContain('"cidr":"0.0.0.0/0","except":["10.97.0.0/24","169.254.0.0/16"]');
+});
+
+// It is never destroyed: no controller here would finish deleting a namespace.
+it("plans the destroy of a shard together with its only cluster, and refuses a second cluster at plan time", async () => {
+  const project = await hclProject("unused");
+  const write = (clusters: readonly string[]): void => {
+    const slot = (cluster: string) => ({ cluster, uid: cluster, shard: "plans", access: "$" + "{honest_shard.this.handle.access}" });
+    const slots = Object.fromEntries(clusters.map((cluster) => [cluster, { ...slot(cluster), version: "1.36.3", replicas: 1 }]));
+    const shard = { name: "plans", capacity: 1, access: server.access, gateway: { addresses: ["10.97.0.11"], cidr: "10.97.0.0/24" } };
+    const terraform = { required_providers: { honest: { source: "honest-paas/honest" } } };
+    writeFileSync(
+      join(project.dir, "main.tf.json"),
+      JSON.stringify({ terraform, resource: { honest_shard: { this: shard }, honest_hosted_slot: slots } }),
+    );
+  };
+  try {
+    rmSync(join(project.dir, "main.tf"));
+    write(["first"]);
+    expect(await project.terraform("apply", "-auto-approve")).toMatchObject({ code: 0 });
+    await project.emptyPlan();
+    expect(await project.terraform("plan", "-destroy")).toMatchObject({ code: 0, stdout: expect.stringContaining("2 to destroy") });
+    write(["first", "second"]);
+    expect((await project.terraform("plan")).stderr).toContain("Code: shard-full");
+    const doctor = await run(process.execPath, [cli, "doctor", "--shard", "plans", "--stack", project.dir]);
+    expect([doctor.code, doctor.stdout]).toEqual([2, expect.stringMatching(/MISSING +nodes.*\nMISSING +storage/)]);
+  } finally {
+    rmSync(project.dir, { recursive: true, force: true });
+  }
 });
