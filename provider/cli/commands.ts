@@ -1,7 +1,7 @@
 // All commands, in the order of the help.
 
-import { capiCommands } from "./capi.js";
 import { adoptCheck } from "./adopt.js";
+import { capiCommands } from "./capi.js";
 import type { Command } from "./command.js";
 import { converge } from "./converge/command.js";
 import { demo, demoDestroy } from "./demo/command.js";

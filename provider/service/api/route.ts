@@ -68,9 +68,12 @@ export interface Route<
   readonly answer: Result;
   /** @default 200 */
   readonly status?: 200 | 201 | 202;
+  // The schemas decide the types. Inferring them from the handler as well exceeds the compiler's depth limit.
   handle(
-    request: Exchange & { readonly who: Who; readonly params: ParamsOf<Path>; readonly query: Given<Query>; readonly body: Given<Body> },
-  ): Promise<Answer<Static<Result>>>;
+    request: NoInfer<
+      Exchange & { readonly who: Who; readonly params: ParamsOf<Path>; readonly query: Given<Query>; readonly body: Given<Body> }
+    >,
+  ): Promise<NoInfer<Answer<Static<Result>>>>;
 }
 
 export const route = <

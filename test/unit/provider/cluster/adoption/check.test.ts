@@ -20,7 +20,12 @@ interface Changes {
 }
 
 const status = { conditions: [{ type: "Ready", status: "True" }], nodeInfo: { kubeletVersion: "v1.36.3" } };
-const node = (name: string, more: object = {}): KubeObject => ({ apiVersion: "v1", kind: "Node", metadata: { name }, status: { ...status, ...more } });
+const node = (name: string, more: object = {}): KubeObject => ({
+  apiVersion: "v1",
+  kind: "Node",
+  metadata: { name },
+  status: { ...status, ...more },
+});
 const usualFlags: Readonly<Record<string, readonly string[]>> = {
   "kube-apiserver": [
     ...["--advertise-address=192.0.2.10", "--authorization-mode=Node,RBAC", "--service-cluster-ip-range=10.96.0.0/12"],
@@ -35,7 +40,13 @@ async function check({ flags = {}, images = {}, without, configMaps, more = [], 
     const image = images[component] ?? `registry.example.com:5000/${component}:${component === "etcd" ? "3.6.8-0" : "v1.36.3"}`;
     const metadata = { name: `${component}-cp`, namespace: "kube-system", labels: { component, tier: "control-plane" } };
     const containers = [{ image, command: [component, ...usual, ...(flags[component] ?? [])] }];
-    return { apiVersion: "v1", kind: "Pod", metadata: { ...metadata, ownerReferences: [{ kind: "Node", name: "cp" }] }, spec: { nodeName: "cp", containers }, status };
+    return {
+      apiVersion: "v1",
+      kind: "Pod",
+      metadata: { ...metadata, ownerReferences: [{ kind: "Node", name: "cp" }] },
+      spec: { nodeName: "cp", containers },
+      status,
+    };
   });
   const objects = [node("cp"), ...pods.filter(({ metadata }) => metadata.labels?.component !== without), ...more];
   const data: Readonly<Record<string, object | undefined>> = {
