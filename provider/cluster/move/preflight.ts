@@ -1,7 +1,7 @@
 // Why a migration must not start. Pure. The agents check the rest before each promotion: etcd's minor version and the round trip.
 import type { Facts } from "../rollout/facts.js";
+import { migrationOf } from "../rollout/migration-lease.js";
 import { list, membersUnreachable, withVerb } from "../rollout/name-list.js";
-import { migrationOf } from "./lease.js";
 
 export interface MigrationChecks {
   /** Of the old members and the cluster's nodes. */

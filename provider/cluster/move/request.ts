@@ -8,7 +8,7 @@ import { policyConfigMap } from "../core/policy.js";
 import { annotation, number, record, string } from "../facts/node-status.js";
 import { readMemberNodes } from "../hosted/reports.js";
 import { tunnelsOf } from "../konnectivity/tunnels.js";
-import { migrationOf } from "./lease.js";
+import { migrationOf } from "../rollout/migration-lease.js";
 import { type ControlPlanePlace, type InShard, type Migration, membersOf, namespaceOf, tunnelPorts } from "./places.js";
 
 /** In the namespace of each shard that takes part. The meter bills nothing while its `state` is not "done". */

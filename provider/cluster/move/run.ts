@@ -4,7 +4,7 @@ import type { KubeObject } from "../../kube/object.js";
 import { describeFailure, type Failure, type Outcome, ok, timedOut } from "../../kube/outcome.js";
 import { done, notYet, type PollResult, poll } from "../../kube/poll.js";
 import { type OperationOptions, waitOptions } from "../membership/operation.js";
-import { migrationHolder, migrationOf } from "./lease.js";
+import { migrationHolder, migrationOf } from "../rollout/migration-lease.js";
 import { type Migration, shardsOf } from "./places.js";
 import { awaitPrepared, checkCluster, requestSnapshot } from "./prepare.js";
 import {

@@ -1,8 +1,9 @@
 // Preflight checks: decides whether a control plane node may be taken down now. Pure. Every verdict names its rule (G1 to G9).
 // "Down" always means that the node's etcd member is unreachable. Node readiness is not a safe measure: a half-drained machine
 // and one with a broken kubelet would both count as down already, and two healthy voters would be removed.
-import { migrationOf } from "../move/lease.js";
+
 import type { Facts, LeaseFacts } from "./facts.js";
+import { migrationOf } from "./migration-lease.js";
 import { isAre, list, membersUnreachable, withVerb } from "./name-list.js";
 
 export interface PreflightInput {

@@ -1,8 +1,8 @@
 // Lists the problems in a status report, each with its cause. Pure.
 
 import { bootGeneration } from "../../../constructs/spec/boot-generation.js";
-import { describeTarget, migrationOf } from "../move/lease.js";
 import type { NodeFacts } from "../rollout/facts.js";
+import { describeTarget, migrationOf } from "../rollout/migration-lease.js";
 import { snapshotConcerns } from "../rollout/snapshots.js";
 import { mixedVersions } from "../rollout/versions.js";
 import { addonTrouble } from "./addons.js";

@@ -9,7 +9,7 @@ import { readFacts } from "../../cluster/facts/read.js";
 import { whileDelivering } from "../../cluster/membership/boot-delivery.js";
 import type { PendingNode } from "../../cluster/membership/member.js";
 import { describeMissing } from "../../cluster/membership/readiness.js";
-import { migrationOf } from "../../cluster/move/lease.js";
+import { migrationOf } from "../../cluster/rollout/migration-lease.js";
 import { describeFailure, type Failure, type Outcome } from "../../kube/outcome.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type {

@@ -45,7 +45,7 @@ const rules: readonly Rule[] = [
   { folder: "provider/kube", ours: ["provider/net/", duration], packages: ["undici", "yaml", "tar-stream"], why: "a Kubernetes client" },
   {
     folder: "provider/pki",
-    ours: ["constructs/blueprint/api-server.ts"],
+    ours: ["constructs/blueprint/api-server.ts", "constructs/spec/content/pem.ts"],
     packages: ["@peculiar/x509", "reflect-metadata"],
     why: "certificates and keys",
   },
