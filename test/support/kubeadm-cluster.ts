@@ -32,7 +32,8 @@ export function terraformed(dir = mkdtempSync(join(tmpdir(), "hp-adoption-"))): 
     ...{ dir, terraform, tool },
     async apply(configuration) {
       const required = { terraform: { required_providers: { honest: { source: "honest-paas/honest" } } } };
-      writeFileSync(join(dir, "main.tf.json"), JSON.stringify({ ...required, ...configuration }), { mode: 0o600 });
+      // Indented, because Terraform quotes the line of each warning, and another line has a key.
+      writeFileSync(join(dir, "main.tf.json"), JSON.stringify({ ...required, ...configuration }, null, 1), { mode: 0o600 });
       rmSync(join(dir, ".terraform.lock.hcl"), { force: true });
       await must(tool("provider", "install", "--plugins", join(dir, "terraform.d", "plugins")));
       await must(terraform("init", "-input=false"));
