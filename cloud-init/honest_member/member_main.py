@@ -121,14 +121,14 @@ def main() -> None:
 
     cluster = Api("127.0.0.1", API_PORT)
     namespace = Namespace(member, cluster)
-    policy, probe = Settings(namespace), availability.Endpoint("127.0.0.1", API_PORT)
-    measured = availability.Availability(probe)
+    policy = Settings(namespace)
+    measured = availability.Availability(availability.Endpoint("127.0.0.1", API_PORT))
     always: list[Duty] = [member.management, membership, member_keys.Renewal(member), Health(member, namespace, policy)]
     always += member_migration.duties(member)
     voting: list[Duty] = [Snapshots(member, namespace, policy)]
     serving: list[Duty] = [measured, Approval(cluster), Endpoints(member, cluster), ApiServer(namespace, member.doc, member.name)]
     serving.append(RestoredNodes(member, cluster))
-    report = Report(member, cluster, always + voting + serving, probe)
+    report = Report(member, cluster, always + voting + serving)
     for duty in [*always, report]:
         keep_running(duty, lambda: True)
     for duty in voting:

@@ -5,12 +5,13 @@ It goes to the member's namespace, where the provider reads it, and a copy to th
 
 from __future__ import annotations
 
+import http.client
 import json
 import os
-from collections.abc import Callable
 
 import etcd
 from api import Api
+from availability import failing
 from honest.host import now as timestamp
 from honest.shapes import Document
 from member import Duty, Member
@@ -50,14 +51,22 @@ def report_of(member: Member, notes: dict[str, str | None], unready: str | None,
 
 
 class Report:
-    def __init__(self, member: Member, api: Api, duties: list[Duty], probe: Callable[[], str | None]) -> None:
-        self.member, self.api, self.duties, self.probe = member, api, duties, probe
+    def __init__(self, member: Member, api: Api, duties: list[Duty]) -> None:
+        self.member, self.api, self.duties = member, api, duties
         self.booted_at, self.due = timestamp(), 0.0
         self.ready = False
         self.seen: object = None
 
     def notes(self) -> dict[str, str]:
         return {}
+
+    def probe(self) -> str | None:
+        """With credentials: until it has created its roles, an API server answers an anonymous request with 403, ready or not."""
+        try:
+            status, text = self.api.link.send("GET", "/readyz")
+        except (OSError, http.client.HTTPException) as cause:
+            return "%s: %s" % (type(cause).__name__, cause)
+        return None if status == 200 else "HTTP %d: %s" % (status, failing(text.decode(errors="replace")))
 
     def round(self, now: float) -> None:
         member = self.member
