@@ -73,8 +73,8 @@ describe("refuses", () => {
   it("an expired CA", async () =>
     expect((await plan(config, null, Date.now() + 3700 * 86_400_000)).errors).toEqual([expect.stringContaining("ca.crt expired on")]));
 
-  const pem = { publicKeyEncoding: { type: "spki", format: "pem" }, privateKeyEncoding: { type: "pkcs8", format: "pem" } } as const;
-  const ecKey = (namedCurve: string): string => generateKeyPairSync("ec", { namedCurve, ...pem }).privateKey;
+  const ecKey = (namedCurve: string): string =>
+    generateKeyPairSync("ec", { namedCurve }).privateKey.export({ type: "pkcs8", format: "pem" }).toString();
   it.each([
     ["etcd/ca.key", null, "etcd/ca.key does not exist"],
     ["ca.key", ecKey("P-256"), "ca.key is not the key of"],
