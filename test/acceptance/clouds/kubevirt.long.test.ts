@@ -23,6 +23,8 @@ import { type Workspace, workspace } from "../../support/terraform.js";
 const namespace = "team-a";
 let host: Infrastructure;
 let w: Workspace;
+/** A plugin ends with the provider's process, which here is the test's own. */
+const plugins: Awaited<ReturnType<typeof startInstalled>>[] = [];
 
 beforeAll(async () => {
   host = await startInfrastructure(namespace);
@@ -34,6 +36,7 @@ afterAll(async () => {
 });
 afterEach(async () => {
   delete process.env.TF_DATA_DIR;
+  await Promise.all(plugins.splice(0).map((plugin) => plugin.close()));
   await w?.close();
 });
 
@@ -101,7 +104,11 @@ describe.each([
       if (event === "create honest_node") nodes.set(object.role, object);
     });
     const own = provider.resources.filter((resource) => !["honest_cluster", "honest_node_group"].includes(resource.name));
-    const vendors = createVendorFactory(own, startInstalled);
+    const vendors = createVendorFactory(own, async (...args) => {
+      const plugin = await startInstalled(...args);
+      plugins.push(plugin);
+      return plugin;
+    });
     const resources = [...own, honestCluster(vendors), honestNodeGroup(vendors)];
     w = await workspace({ provider: { ...provider, resources }, cliConfig: await kubernetesInstallation() });
     process.env.TF_DATA_DIR = join(w.dir, ".terraform");
