@@ -28,7 +28,7 @@ export interface ShardRoom {
 export interface Demand {
   readonly size: HostedSize;
   readonly replicas: number;
-  /** Empty: any zone. */
+  /** Empty for all zones. */
   readonly zones: readonly string[];
 }
 

@@ -17,7 +17,7 @@ export const tunnelsOf = (host: string, ports: readonly number[]): Readonly<Reco
 
 export const isConnected = (node: KubeObject, port: number): boolean => annotation(node, tunnelsAnnotation)?.[port] === true;
 
-/** Returns which Ready nodes have no tunnel, or null. That is no failure: any other node's tunnel serves in their place. */
+/** Returns which Ready nodes have no tunnel, or null. That is no failure, because another node's tunnel serves in their place. */
 export async function awaitTunnels(client: KubeClient, options: OperationOptions): Promise<Outcome<string | null>> {
   const waited = await poll(
     async () => {

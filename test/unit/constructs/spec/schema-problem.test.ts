@@ -11,7 +11,7 @@ const first = (over: object): string => {
 describe("what a user reads", () => {
   it.each([
     [{ control_plane: { replicas: 2 } }, "control_plane.replicas: is not one of the allowed values (got 2; allowed: 1, 3, 5)"],
-    [{ control_plane: { replica: 3 } }, "control_plane.replica: no such field (allowed: replicas, instance_type,"],
+    [{ control_plane: { replica: 3 } }, "control_plane.replica: no such field (allowed: mode, hosted, move, adopt, replicas,"],
     [{ deletion_protection: "no" }, 'deletion_protection: must be true or false (got "no")'],
     [
       { access: { proxy_url: "x" } },

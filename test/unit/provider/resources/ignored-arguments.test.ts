@@ -41,7 +41,7 @@ describe("an unknown key of an object", () => {
         code: "attribute-unknown",
         summary: 'Unknown attribute "replica"',
         detail: expect.stringMatching(
-          /^honest_cluster.c: control_plane has no attribute "replica" \(main.tf line 3\).* Did you mean "replicas"\? Allowed: replicas, /,
+          /^honest_cluster.c: control_plane has no attribute "replica" \(main.tf line 3\).* Did you mean "replicas"\? Allowed: .*replicas, /,
         ),
         path: ["control_plane"],
       },
