@@ -1,5 +1,10 @@
 // Counts how often each function runs, with V8's coverage counters. Unlike time, the counts do not depend on the machine or its load.
 import { Session } from "node:inspector/promises";
+import { setFlagsFromString } from "node:v8";
+
+// Optimized code counts no calls. Precise coverage discards it, but a function that was marked for optimization just before still gets it.
+setFlagsFromString("--no-opt");
+setFlagsFromString("--no-maglev");
 
 /** By "FILE NAME OFFSET". Node's own functions are left out. */
 export async function callCounts(run: () => unknown): Promise<ReadonlyMap<string, number>> {
