@@ -6,6 +6,7 @@ const project = (name: string, include: string | string[], extra: object = {}) =
 });
 
 const openStackTests = "test/acceptance/openstack/**/*.test.ts";
+const browserTests = "test/acceptance/service/console.test.ts";
 const longTests = "test/{e2e,acceptance}/**/*.long.test.ts";
 /** Part of npm test: one file each for the protocol, the constructs and the managed resources, with real Terraform and no Docker. */
 const smokeTests = ["protocol/lifecycle", "constructs/local-stack", "managed/rename"].map((name) => `test/acceptance/${name}.test.ts`);
@@ -40,9 +41,11 @@ export default defineConfig({
           testTimeout: 300_000,
           hookTimeout: 300_000,
           fileParallelism: false,
-          exclude: [longTests, openStackTests, ...smokeTests],
+          exclude: [longTests, openStackTests, browserTests, ...smokeTests],
         }),
       },
+      // not beside Docker: Chromium drops the connections that it is opening whenever a network interface comes or goes
+      { extends: true, ...project("browser", browserTests, { testTimeout: 300_000, hookTimeout: 300_000 }) },
       // against a real OpenStack on this computer, which is installed and started when it is not there (test/openstack)
       {
         extends: true,
