@@ -15,7 +15,7 @@ function gist(text) {
   const error = rest.findIndex((line) => /^\W*Error: /.test(line));
   return [first, ...(error < 0 ? [] : rest.slice(error))].join(" ").replace(/\s+/g, " ").slice(0, 900);
 }
-for (const part of ["unit", "smoke", "acceptance", "e2e"]) {
+for (const part of ["unit", "smoke", "browser", "acceptance", "e2e"]) {
   const file = join(folder, `vitest-${part}.json`);
   if (!existsSync(file)) {
     console.log(`no report of ${part}`);
