@@ -13,7 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), "hp-reports-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** The vitest tiers that .ci/run runs; npm test is unit, smoke and python. */
-const parts = ["unit", "smoke", "acceptance", "e2e"];
+const parts = ["unit", "smoke", "browser", "acceptance", "e2e"];
 const pytestParts = ["python", "python-integration"];
 
 function sum(failing: string | null) {
