@@ -15,21 +15,27 @@ export interface ExampleInput {
 }
 export type ExampleInputs = Readonly<Record<string, ExampleInput>>;
 
-const variables = { HONEST_PUBLIC_ACCESS: "203.0.113.0/24", HONEST_ENDPOINT: "https://api.example.com:6443" };
+const variables = {
+  HONEST_PUBLIC_ACCESS: "203.0.113.0/24",
+  HONEST_ENDPOINT: "https://api.example.com:6443",
+  HONEST_NAMESPACE: "prod",
+  HONEST_EXTERNAL_GATEWAY: "192.0.2.1",
+};
 const images: Readonly<Record<string, string>> = {
   aws: "ami-0123456789abcdef0",
   k2: "cmi-0123ABCD",
   hetzner: "12345",
+  kubevirt: "debian-12",
   openstack: "0a1b2c3d-0000-4000-8000-0123456789ab",
 };
 
-/** Runs an example with constructs that only record their arguments. */
+/** Runs an example with constructs that only record their arguments. Of several clusters, the first counts. */
 function inputOf(name: string, program: string): ExampleInput {
   const groups: ExampleInput["groups"] = {};
   let input: ExampleInput | undefined;
   class Recorder {
     constructor(_scope: unknown, id: string, props: ClusterProps) {
-      if (props?.iaas) input = { id, props, groups };
+      if (props?.iaas) input ??= { id, props, groups };
     }
     addNodeGroup = (group: string, props: NodeGroupProps) => Object.assign(groups, { [group]: props });
     resourcesOf = () => new Map();

@@ -16,6 +16,8 @@ const variables = {
   HONEST_IMAGE: "6f8d1c0e-3b52-4f6e-9a17-2c5d8e7b4a90",
   HONEST_PUBLIC_ACCESS: "203.0.113.0/24",
   HONEST_ENDPOINT: "https://api.example.com:6443",
+  HONEST_NAMESPACE: "prod",
+  HONEST_EXTERNAL_GATEWAY: "192.0.2.1",
 } as const;
 
 const made: string[] = [];

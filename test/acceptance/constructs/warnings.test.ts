@@ -68,6 +68,6 @@ it("are left to the CDKTF CLI when it runs the app", async () => {
 
 it.each(Object.entries(exampleInputs(root)))("the example %s has no needless one", (name, { id, props, groups }) => {
   const spec = specOf({ name: id, ...(fromCamel({ ...props, nodeGroups: { ...props.nodeGroups, ...groups } }) as object) });
-  // many OpenStack clouds have only the zone "nova", which is the example's default
-  expect(betterKnown(spec, mappingOf(spec)).map(({ code }) => code)).toEqual(name === "openstack" ? ["zones.one"] : []);
+  // many OpenStack clouds have only the zone "nova", which is the example's default, and many KubeVirt clusters have none
+  expect(betterKnown(spec, mappingOf(spec)).map(({ code }) => code)).toEqual(["openstack", "kubevirt"].includes(name) ? ["zones.one"] : []);
 });
