@@ -11,13 +11,14 @@ import type { DesiredCluster } from "./install-types.js";
 import type { RotationParts } from "./rotation.js";
 
 /**
- * Returns at once if no rotation was ever requested. Waits only for configured machines and Ready elastic ones, because a replaced machine's Node is deleted
- * later. Also skips the nodes in `notReporting`: in a run that does not change the rotation, they cause only a warning.
+ * Returns at once if no rotation was ever requested. Waits for the configured machines, less those in `notReporting`, and for Ready nodes
+ * that are not being drained: those of a pool, and in a run that changes the rotation also those of a honest_node_group. That leaves out
+ * the Node of a replaced machine, which is deleted later.
  */
 export async function awaitRotation(
   client: KubeClient,
   input: DesiredCluster,
-  options: OperationOptions,
+  options: OperationOptions & { readonly rotates?: boolean },
   notReporting: readonly string[] = [],
 ): Promise<Outcome<void>> {
   if (input.rotation === null) return ok(undefined);
@@ -30,7 +31,8 @@ export async function awaitRotation(
       if (!facts.ok) return facts;
       const nodes = Object.fromEntries(
         Object.entries(facts.value.nodes).filter(
-          ([name, { ready, draining }]) => expected.has(name) || (isElasticNode(name) && ready && !draining),
+          ([name, { ready, draining, machineId }]) =>
+            expected.has(name) || (ready && !draining && (isElasticNode(name) || (options.rotates === true && machineId !== null))),
         ),
       );
       const behind = trustLag(nodes, { number, state });

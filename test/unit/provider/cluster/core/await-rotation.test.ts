@@ -88,7 +88,7 @@ describe("the wait", () => {
     rotation,
     access,
   });
-  const wait = async (seconds: number, said: object, notReporting: readonly string[] = []) => {
+  const wait = async (seconds: number, said: object, notReporting: readonly string[] = [], rotates = false) => {
     cluster = await standInCluster();
     const status = { at: new Date().toISOString(), machine_id: "i-1" };
     const annotations = { "honest-paas.dev/status": JSON.stringify(status), "honest-paas.dev/trust": JSON.stringify(said) };
@@ -96,8 +96,14 @@ describe("the wait", () => {
     cluster.store.put(node("a"), { metadata: { annotations } });
     // of a machine that was replaced: its Node goes after the barrier
     cluster.store.put(node("gone"), { metadata: {} });
+    // of a honest_node_group, which the barrier does not list
+    cluster.store.put(node("grouped"), {
+      metadata: { annotations: { "honest-paas.dev/status": JSON.stringify(status) } },
+      status: { conditions: [{ type: "Ready", status: "True" }] },
+    });
     const client = connect(cluster.access, { issue: issueTestClient });
     const options = {
+      rotates,
       clock: testClock(0),
       deadline: seconds * 1000,
       signal: new AbortController().signal,
@@ -121,6 +127,12 @@ describe("the wait", () => {
     const outcome = await wait(0.2, said);
     expect(outcome.ok).toBe(false);
     expect(JSON.stringify(outcome)).toMatch(why);
+  });
+
+  it("includes the nodes of a separate node group in a run that changes the rotation", async () => {
+    const outcome = await wait(0.2, { number: 2, state: "promote", waits: null, document: false }, [], true);
+    expect(JSON.stringify(outcome)).toMatch(/grouped: it has not started this step/);
+    expect(JSON.stringify(outcome)).not.toContain("gone");
   });
 
   it("passes over agents that an apply without a rotation only warns of", async () => {
