@@ -83,8 +83,6 @@ const hostedFlags = (input: PodInput): Readonly<Record<Component, Flags>> => ({
     "egress-selector-config-file": `${config}/egress-selector.json`,
     // The agent writes the endpoints instead.
     "endpoint-reconciler-type": "none",
-    // A request that reaches a server after its shutdown delay is told to retry, instead of finding the port closed.
-    "shutdown-send-retry-after": "true",
   },
   // During a rotation ca.crt is a bundle, and a signer must be one certificate.
   "kube-controller-manager": { ...probed, "cluster-signing-cert-file": `${pki}/signing.crt` },

@@ -32,7 +32,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 it.each<[Component, readonly string[]]>([
-  ["kube-apiserver", ["advertise-address", "egress-selector-config-file", "endpoint-reconciler-type", "shutdown-send-retry-after"]],
+  ["kube-apiserver", ["advertise-address", "egress-selector-config-file", "endpoint-reconciler-type"]],
   ["kube-controller-manager", ["bind-address", "cluster-signing-cert-file"]],
   ["kube-scheduler", ["bind-address"]],
 ])("%s differs from kubeadm's only in %j", (component, expected) => {
