@@ -19,7 +19,7 @@ from move_probe import UNREACHABLE, Probe
 from move_step import Link, Peer, Step, View, label, next_step
 
 ANNOTATION = "honest-paas.dev/move"
-ROUND_SECONDS = 0.5
+ROUND_SECONDS, SLOWEST_ROUND_SECONDS = 0.5, 3
 LOST_SECONDS = 60
 SEEN_SECONDS = 15
 ALONE_SECONDS = 30
@@ -48,6 +48,11 @@ class Host(Protocol):
         """Starts etcd as that learner, with these peer URLs by name. Data of another member id is set aside first."""
 
 
+def pause_after(unchanged_seconds: float) -> float:
+    """Every member probes every other. In a long wait, that must not starve the etcd or API server that is being waited for."""
+    return min(max(ROUND_SECONDS, unchanged_seconds / 4), SLOWEST_ROUND_SECONDS)
+
+
 class Move:
     def __init__(self, url: str, request: Callable[[], Document], host: Host, etcd: LocalEtcd, probe: Probe) -> None:
         """url: this member's peer URL. request: the newest one; empty outside a migration."""
@@ -62,7 +67,7 @@ class Move:
         self.nearest: dict[int, Link] = {}
         self.seen: dict[str, float] = {}
         self.record = Record(0, 0, -1)
-        self.recorded_at = self.step_since = self.looked = 0.0
+        self.recorded_at = self.step_since = self.reported_at = self.looked = 0.0
         self.step = Step("wait")
 
     def round(self, now: float) -> None:
@@ -85,7 +90,7 @@ class Move:
         try:
             while request := self.request():
                 self.once(request, time.monotonic())
-                time.sleep(ROUND_SECONDS)
+                time.sleep(pause_after(time.monotonic() - self.reported_at))
         except Exception as cause:
             # a fault of the agent ends it, as everywhere else
             self.fault = cause
@@ -102,6 +107,7 @@ class Move:
                 report.update(step="wait", why="%s failed: %s" % (self.step.action, cause))
         if report != self.report:
             print("migration: %s %s" % (report["step"], report["why"]), flush=True)
+            self.reported_at = now
         self.report = report
 
     def advance(self, request: Document, now: float) -> Document:

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import http.client
 import json
+import os
 import socket
 import ssl
 import time
@@ -26,6 +28,12 @@ def directly(host: str, port: int) -> socket.socket:
 
 
 def context_of(files: tuple[str, ...]) -> ssl.SSLContext:
+    """Loading a key costs more than a handshake, so a context is used until one of its files changes."""
+    return loaded(files, tuple(os.stat(file).st_mtime_ns for file in files))
+
+
+@functools.lru_cache(maxsize=8)
+def loaded(files: tuple[str, ...], _changed: tuple[int, ...]) -> ssl.SSLContext:
     context = ssl.create_default_context(cafile=files[0])
     # newer Pythons refuse the CAs of kubeadm and of older releases otherwise
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT

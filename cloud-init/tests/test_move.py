@@ -7,7 +7,10 @@ import sys
 import pytest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "honest_agent"))
+import move
+import move_probe
 from move_step import Link, Peer, View, next_step
+from support import trust
 from support.migrations import World
 
 OLD, OTHER, NEW = Peer(1, "old-a", "u1", False), Peer(2, "old-b", "u2", False), Peer(3, "new-a", "u3", False)
@@ -78,6 +81,20 @@ def test_a_reversal_ends_although_the_target_is_dead():
     world.turn()
     world.settle()
     assert voters(world) == ["old-a", "old-b", "old-c"]
+
+
+def test_rounds_slow_down_in_a_long_wait_but_see_every_api_server_in_time():
+    assert [move.pause_after(seconds) for seconds in (0, 2, 8, 600)] == [0.5, 0.5, 2, 3]
+    assert move.pause_after(600) < move.SEEN_SECONDS / 4
+
+
+def test_probes_load_a_ca_again_only_after_it_has_changed(tmp_path):
+    file = tmp_path / "ca.crt"
+    file.write_text(trust.authority(tmp_path, "old")[0])
+    first = move_probe.context_of((str(file),))
+    assert move_probe.context_of((str(file),)) is first
+    file.write_text(trust.authority(tmp_path, "new")[0])
+    assert "demo-new" in str(move_probe.context_of((str(file),)).get_ca_certs())
 
 
 def test_any_history_ends_finished_or_reversed_and_always_keeps_an_api_server(capsys):
