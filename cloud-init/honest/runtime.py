@@ -21,6 +21,7 @@ OOMScoreAdjust=-999
 WantedBy=multi-user.target
 """
 
+# stats_collect_period: the default of 1s costs more CPU than the rest of an idle containerd, for figures that the kubelet has from cAdvisor
 CONFIG = """version = 3
 [plugins.'io.containerd.cri.v1.images']
 discard_unpacked_layers = true
@@ -30,6 +31,7 @@ sandbox = 'registry.k8s.io/pause:%s'
 config_path = '/etc/containerd/certs.d'
 [plugins.'io.containerd.cri.v1.runtime']
 restrict_oom_score_adj = %s
+stats_collect_period = '10s'
 [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc]
 runtime_type = 'io.containerd.runc.v2'
 [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
