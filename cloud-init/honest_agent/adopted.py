@@ -165,7 +165,7 @@ class Node:
         self.policy.read(now)
         if self.move and (state == "ready" or self.move_runs()):
             self.move.round(now)
-        tunnels = json.dumps({self.settings["konnectivity_port"]: tunnel_is_up()})
+        tunnels = json.dumps({self.settings["konnectivity_port"]: konnectivity.ready_at("127.81.0.1")})
         notes = {ANNOTATION: state, konnectivity.ANNOTATION: tunnels, **(self.move.notes() if self.move else {})}
         if notes != self.noted:
             try:
@@ -173,17 +173,6 @@ class Node:
                 self.noted = notes
             except FAILURES as cause:
                 print("cannot annotate the Node: %s" % cause, flush=True)
-
-
-def tunnel_is_up() -> bool:
-    connection = http.client.HTTPConnection("127.81.0.1", konnectivity.HEALTH_PORT, timeout=1)
-    try:
-        connection.request("GET", "/readyz")
-        return connection.getresponse().status == 200
-    except (OSError, http.client.HTTPException):
-        return False
-    finally:
-        connection.close()
 
 
 def main() -> None:

@@ -17,7 +17,7 @@ import re
 import threading
 import time
 from collections.abc import Callable
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
 import imds
 import s3
@@ -55,18 +55,18 @@ def whole_lines(file: BinaryIO, offset: int) -> bytes:
     return chunk[: chunk.rfind(b"\n") + 1]
 
 
-def bucket_of(target: dict[str, Any]) -> s3.Bucket:
+def bucket_of(target: Document) -> s3.Bucket:
     if target.get("instance_profile"):
         return s3.Bucket({**target, "credentials": imds.InstanceProfile(imds.ADDRESS, time.time).credentials})
     return s3.Bucket({**target, "access_key": target["access_key_id"], "secret_key": target["secret_access_key"]})
 
 
 class Uploader:
-    def __init__(self, api: Api, doc: Document, connect: Callable[[dict[str, Any]], s3.Bucket] = bucket_of) -> None:
+    def __init__(self, api: Api, doc: Document, connect: Callable[[Document], s3.Bucket] = bucket_of) -> None:
         self.api, self.doc, self.connect = api, doc, connect
-        self.target: dict[str, Any] | None = None
+        self.target: Document | None = None
         self.due, self.lock = 0.0, threading.Lock()
-        self.report: dict[str, Any] = {"level": doc["api_server"]["settings"]["audit"]["level"], "uploaded_at": None}
+        self.report: Document = {"level": doc["api_server"]["settings"]["audit"]["level"], "uploaded_at": None}
         self.problems: list[str] = []
 
     def step(self, now: float) -> None:
@@ -89,7 +89,7 @@ class Uploader:
             except (s3.S3Error, OSError, ValueError) as cause:
                 self.problems = ["the audit log is not uploaded: " + str(cause).replace("backup.target", "audit.target")[:500]]
 
-    def send(self, target: dict[str, Any]) -> None:
+    def send(self, target: Document) -> None:
         bucket, place, cluster = self.connect(target), digest_of(target), self.doc["cluster"]
         below = "%saudit/%s/%s/%s/" % (target["prefix"], cluster["name"], cluster["uid"], self.doc["node"]["name"])
         saved = read_json(PROGRESS) or {}

@@ -40,7 +40,11 @@ def health_address(name: str) -> str:
 
 
 def connected(name: str) -> bool:
-    connection = http.client.HTTPConnection(health_address(name), HEALTH_PORT, timeout=1)
+    return ready_at(health_address(name))
+
+
+def ready_at(address: str) -> bool:
+    connection = http.client.HTTPConnection(address, HEALTH_PORT, timeout=1)
     try:
         connection.request("GET", "/readyz")
         return connection.getresponse().status == 200
