@@ -97,9 +97,20 @@ export async function expectMembers({ project }: WorkloadCluster, names: readonl
   await expect.poll(members, { timeout: 120_000, interval: 2_000 }).toMatchObject(names.map((name) => ({ name, state: "answers" })));
 }
 
+/** Waits until a controller manager has started its controllers, which create a new namespace's service account. */
+async function awaitControllers(access: Access): Promise<void> {
+  const client = connectTo(access);
+  const namespace = `controllers-${Date.now()}`;
+  await client.create({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
+  const account = () => client.get({ apiVersion: "v1", kind: "ServiceAccount", namespace, name: "default" });
+  await eventually("the controllers run", 120, () => account().then((found) => (found.ok ? found.value : undefined))).finally(client.close);
+}
+
 /** Both applies of a migration, with an empty plan after each. */
 export async function migrate(cluster: WorkloadCluster, from: Home, to: Home): Promise<void> {
   await cluster.change(movingProps(from, to));
+  // On two cores, Terraform beside a starting controller manager stalls the API server, which would count as the migration's gap.
+  await awaitControllers(accessOf(cluster));
   await cluster.expectEmptyPlan();
   await cluster.change(settledProps(to));
   await cluster.expectEmptyPlan();
