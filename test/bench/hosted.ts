@@ -26,8 +26,9 @@ const [version, cidr, idleSeconds] = ["1.36.3", "10.97.2.0/24", 30];
 const isReady = (port: number): Promise<boolean> =>
   new Promise((done) => {
     // The CA does not exist when the polling starts, and the request carries nothing.
+    // Audit-Id: a machine that waits for its boot stage answers 200 too.
     const request = get({ host: "127.0.0.1", port, path: "/readyz", rejectUnauthorized: false, agent: false, timeout: 1_000 }, (response) =>
-      done(response.resume().statusCode === 200),
+      done(response.resume().statusCode === 200 && "audit-id" in response.headers),
     );
     request.on("error", () => done(false)).on("timeout", () => request.destroy());
   });
