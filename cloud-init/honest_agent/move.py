@@ -140,8 +140,9 @@ class Move:
             self.record, self.recorded_at, self.seen = record, now, {}
         target = {m["peer_url"]: m["name"] for m in request["to"]}
         links = self.links(members, now)
-        if record.leaving == me or set(target) <= {m.url for m in members if not m.learner}:
-            self.sample(request["endpoint"], {m.name for m in members if m.id != me}, set(target.values()) - {mine[0].name}, now)
+        arrived = {target[m.url] for m in members if m.url in target}
+        if record.leaving == me or (arrived and not any(m.learner for m in members)):
+            self.sample(request["endpoint"], {m.name for m in members if m.id != me}, arrived - {mine[0].name}, now)
         return View(
             me=mine[0],
             members=members,

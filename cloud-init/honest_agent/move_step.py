@@ -1,8 +1,8 @@
 """The next step of a control plane migration, as a pure function. Every voting member's agent runs it.
 
-All new members join first, so the old ones stay complete until every new API server serves. Then each old member removes itself: it
-claims the turn in etcd, drains its API server, hands over leadership and leaves. Because an agent takes only its own member out of
-service, a decision that is out of date cannot race with a reversal. A reversal is the same function with the other members as target.
+Members are exchanged one at a time. A new one joins, and when its API server serves, an old one removes itself: it claims the turn
+in etcd, drains its API server, hands over leadership and leaves. Because an agent takes only its own member out of service, a decision
+that is out of date cannot race with a reversal. A reversal is the same function with the other members as target.
 """
 
 from __future__ import annotations
@@ -113,7 +113,10 @@ def join(view: View) -> Step | None:
             why = unfit(view.links.get(peer.id) if peer.name else None, view.links.get(view.me.id))
             return wait("the learner %s %s" % (label(peer, view), why)) if why else Step("promote", peer)
     missing = sorted(set(view.target) - {m.url for m in view.members})
-    return Step("add", Peer(0, view.target[missing[0]], missing[0], True)) if missing else None
+    replaces = len(view.members) > len(view.target) > len(missing)
+    if not missing or (replaces and not view.hold):
+        return None
+    return Step("add", Peer(0, view.target[missing[0]], missing[0], True))
 
 
 def unfit(link: Link | None, own: Link | None) -> str | None:
@@ -127,10 +130,10 @@ def unfit(link: Link | None, own: Link | None) -> str | None:
 
 
 def retire(view: View) -> Step:
-    """All of the target vote."""
+    """There is no learner, and either all of the target vote or there is a voter too many."""
     old = [m for m in view.members if m.url not in view.target]
     # a machine may be unable to reach itself through its load balancer
-    unseen = sorted(set(view.target.values()) - view.serving - {view.me.name})
+    unseen = sorted({view.target[m.url] for m in view.members if m not in old} - view.serving - {view.me.name})
     if unseen:
         return wait("the API server of %s is not ready behind the load balancer" % ", ".join(unseen))
     if not old or view.hold:

@@ -21,6 +21,7 @@ READY = View(
     **dict(links={1: NEAR, 2: NEAR, 3: NEAR}, lost=frozenset(), serving=frozenset({"new-a"}), drained=False, alone=False),
 )
 JOINING = {"members": (OLD, OTHER, LEARNER)}
+TWO = {"target": {"u3": "new-a", "u4": "new-b"}}
 BACK = {"target": {"u1": "old-a", "u2": "old-b"}}
 
 
@@ -39,6 +40,10 @@ BACK = {"target": {"u1": "old-a", "u2": "old-b"}}
         ({"serving": frozenset({"old-b"})}, "wait", "new-a is not ready behind the load balancer"),
         ({}, "claim", ""),
         ({"hold": True}, "held", ""),
+        (TWO, "claim", ""),
+        ({**TWO, "serving": frozenset({"old-b"})}, "wait", "of new-a is not ready"),
+        ({**TWO, "members": (OLD, NEW)}, "add", "new-b"),
+        ({**TWO, "hold": True}, "add", "new-b"),
         ({"leaving": 2}, "wait", "old-b is leaving"),
         ({"leaving": 9}, "claim", ""),
         ({"links": {1: NEAR, 3: NEAR}}, "wait", "old-b cannot be reached"),
@@ -65,6 +70,14 @@ def voters(world):
     return sorted(node.name for node in world.voters())
 
 
+@pytest.mark.parametrize("count", [3, 5])
+def test_members_are_exchanged_one_at_a_time(count):
+    world = World(1, count, count)
+    world.turn()
+    world.settle()
+    assert (voters(world), world.sizes) == (["new-" + letter for letter in "abcde"[:count]], {count, count + 1})
+
+
 def test_hold_keeps_the_old_members_serving():
     world = World(1, 3, 1)
     world.turn(hold=True)
@@ -88,6 +101,7 @@ def test_rounds_slow_down_in_a_long_wait_but_see_every_api_server_in_time():
     assert move.pause_after(600) < move.SEEN_SECONDS / 4
 
 
+@pytest.mark.world
 def test_probes_load_a_ca_again_only_after_it_has_changed(tmp_path):
     file = tmp_path / "ca.crt"
     file.write_text(trust.authority(tmp_path, "old")[0])

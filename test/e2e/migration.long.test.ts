@@ -1,6 +1,5 @@
 // A control plane goes from its machines to a shard and back, under a writer and a watcher: with three members, and with one by way of
 // a second shard. HONEST_KEEP names a folder that keeps the shards and clusters for the next run.
-import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Management, managementCluster } from "../support/hosted/management.js";
@@ -29,8 +28,6 @@ describe.each([
   { replicas: 1, route: ["cp", "move-east", "move-west", "cp"] },
   { replicas: 3, route: ["cp", "move-east", "cp"] },
 ])("with $replicas members", ({ replicas, route }) => {
-  // Six API servers and a management cluster saturate two cores, and requests then wait for the CPU.
-  const judgesGap = replicas === 1 || availableParallelism() >= 4;
   const cluster = workloadCluster(`e2e-move${replicas}`, keep && join(keep, String(replicas)));
   const home = (name: string): Home => shards[name] ?? null;
 
@@ -41,7 +38,7 @@ describe.each([
   });
 
   for (const [from = "", to = ""] of route.slice(1).map((place, n) => [route[n], place]))
-    it(`migrates from ${from} to ${to}${judgesGap ? " without a gap above 2 s" : ""}`, async () => {
+    it(`migrates from ${from} to ${to} without a gap above 2 s`, async () => {
       const written = await underLoad(accessOf(cluster), () => migrate(cluster, home(from), home(to)), 1_000);
       await expectMembers(
         cluster,
@@ -50,6 +47,6 @@ describe.each([
       // The pods of a deleted node are listed for another minute.
       const logs = async () => (await cluster.project.kubectl(["-n", "kube-system", "logs", "deployment/coredns", "--tail=1"])).code;
       await expect.poll(logs, { timeout: 120_000, interval: 2_000 }).toBe(0);
-      if (judgesGap) expect(written.longestGapMs).toBeLessThanOrEqual(2_000);
+      expect(written.longestGapMs).toBeLessThanOrEqual(2_000);
     }, 1_200_000);
 });

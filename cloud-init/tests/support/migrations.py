@@ -153,6 +153,7 @@ class World:
         self.request: dict = {"serial": 0}
         self.target = "old"
         self.kills = 0
+        self.sizes: set[int] = set()
 
     def voters(self) -> list[Node]:
         return [node for node in self.nodes if node.id in self.members and not self.members[node.id].learner]
@@ -166,6 +167,7 @@ class World:
 
     def chance(self) -> None:
         assert any(not node.out for node in self.voters()), "every voter has stopped its API server"
+        self.sizes.add(len(self.members))
         luck = self.random.random() if self.faulty else 1
         if luck < 0.01:
             self.kills += 1

@@ -50,10 +50,17 @@ export function membersOf(cluster: string, place: ControlPlanePlace): readonly {
 export const shardsOf = ({ from, to }: Migration): readonly InShard[] => [from, to].filter((place) => place.kind === "hosted");
 export const tunnelPorts = (migration: Migration): readonly number[] => shardsOf(migration).map(({ portSet }) => konnectivityPort(portSet));
 
-/** The old members leave in the order in which their agents ask. */
-export const migrationSteps = (from: readonly string[], to: readonly string[], hold: boolean): readonly string[] => [
-  "check that all etcd members are healthy and that no update, CA rotation or restore is in progress",
-  "take an etcd snapshot and connect the nodes to konnectivity",
-  ...to.map((name) => `${name}: joins etcd as a learner, is promoted, and serves behind the load balancer`),
-  ...(hold ? [] : from.map((name) => `${name}: drains its API server, hands over leadership and leaves etcd`)),
-];
+/** As move_step.py takes them, except that the old members leave in the order in which their agents ask. */
+export function migrationSteps(from: readonly string[], to: readonly string[], hold: boolean): readonly string[] {
+  const leaving = hold ? [] : from.map((name) => `${name}: drains its API server, hands over leadership and leaves etcd`);
+  // How many have left once `joined` new members serve: all that are too many.
+  const gone = (joined: number): number => (joined === 0 ? 0 : Math.max(0, from.length + joined - to.length));
+  return [
+    "check that all etcd members are healthy and that no update, CA rotation or restore is in progress",
+    "take an etcd snapshot and connect the nodes to konnectivity",
+    ...to.flatMap((name, n) => [
+      `${name}: joins etcd as a learner, is promoted, and serves behind the load balancer`,
+      ...leaving.slice(gone(n), gone(n + 1)),
+    ]),
+  ];
+}

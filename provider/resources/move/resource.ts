@@ -134,8 +134,10 @@ export const honestMove: Resource = {
     ...badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
   ],
 
-  async plan({ proposed, private: seen }) {
+  async plan({ prior, proposed, private: seen }) {
     if (proposed === null) return { planned: null, private: { ...seen, how: "leave" } };
+    // Another release may have listed the steps differently.
+    if (proposed === prior && prior.state === endOf(prior)) return { planned: prior };
     const state = isUnknown(proposed.hold) ? proposed.hold : endOf(proposed);
     return { planned: { ...proposed, id: proposed.cluster ?? null, steps: stepsIn(proposed), state } };
   },
