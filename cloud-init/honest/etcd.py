@@ -160,6 +160,8 @@ def join(doc, living):
     """Asks in under its own name: the old member of that name leaves, this disk comes as a learner."""
     name, address = doc["node"]["name"], own_address(doc)
     listed = json.loads(etcdctl(living, "member", "list", "-w", "json"))["members"]
+    if any(not member["peerURLs"][0].endswith(":2380") for member in listed):
+        raise Waiting("etcd has hosted members: the migration adds this node when it is its turn")
     url = "https://%s:2380" % address
     for member in listed:
         if member.get("name") == name or url in member["peerURLs"]:

@@ -149,7 +149,7 @@ class Etcd:
     def ctl(self, addresses, *words, check=True):
         self.calls.append((tuple(addresses), *words))
         if words[:2] == ("member", "list"):
-            rows = [{"name": n, "ID": i, "peerURLs": ["https://%s:2380" % a]} for n, i, a in self.members]
+            rows = [{"name": n, "ID": i, "peerURLs": ["https://" + (a if ":" in a else a + ":2380")]} for n, i, a in self.members]
             return json.dumps({"members": [{k: v for k, v in row.items() if v != ""} for row in rows]})
         if words[:2] == ("member", "remove"):
             self.members = [m for m in self.members if "%x" % m[1] != words[2]]
@@ -182,6 +182,14 @@ def test_an_empty_successor_asks_in_under_its_own_name(machine, monkeypatch):
     everyone = {"demo-cp-a": "10.0.0.11", "demo-cp-b": "10.0.0.12", "demo-cp-c": "10.0.0.13"}
     assert started(machine) == {"state": "existing", "members": everyone, "number": 0}
     assert len(living.did("remove")) == 1
+
+
+def test_a_machine_does_not_add_itself_during_a_migration(machine, monkeypatch):
+    living = Etcd(monkeypatch, [("demo-cp-b", 11, "10.0.0.12"), ("demo-one-a", 12, "member-a.hcp-one-demo.svc:2390")])
+    asked(monkeypatch, LIVING)
+    with pytest.raises(host.Waiting, match="the migration adds this node"):
+        etcd.settle(documents.control_plane(ticket=None))
+    assert living.did("add") == []
 
 
 def test_growth_waits_while_etcd_takes_nobody(machine, monkeypatch):
