@@ -77,6 +77,14 @@ describe("a managed resource", () => {
     expect(cloud.objects.size).toBe(0);
   });
 
+  it("reports the type of a deleted object, if the plan could not list the objects", async () => {
+    const resources = [thing("net"), thing("machine", ["net"])];
+    const { create, change } = open(resources);
+    const { state } = await create();
+    const gone = resources.pop();
+    expect((await change(state ?? {})).state?.blocks).toContainEqual({ name: "machine", type: gone?.type, action: "delete" });
+  });
+
   it("keeps the objects of a failed create and explains how to continue", async () => {
     const { cloud, create } = open();
     cloud.failing.add("create machine");
