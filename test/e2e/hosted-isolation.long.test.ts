@@ -1,5 +1,5 @@
 // Two hosted clusters with the same pod and Service ranges, and what the admin of one can do to the management cluster.
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { componentImages } from "../../constructs/spec/component-images.js";
 import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
@@ -27,7 +27,7 @@ const server = (name: string, label: string, namespace = "default") => ({
     securityContext: { runAsNonRoot: true, runAsUser: 1000, seccompProfile: { type: "RuntimeDefault" } },
     containers: [
       {
-        ...{ name, image: componentImages.node, resources: { limits: { memory: "128Mi" } } },
+        ...{ name, image: componentImages.node, resources: { requests: { cpu: "50m" }, limits: { memory: "128Mi" } } },
         securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
         command: [
           "node",
@@ -79,8 +79,8 @@ describe("with a server beside the member, which its network policy lets it reac
     await management.cluster.create(server("canary", "canary", namespaceOf(one)));
     await inNamespace(one, "wait", "--for=condition=Ready", "pod/canary", "--timeout=300s");
     canary = await inNamespace(one, "get", "pod", "canary", "-o", "jsonpath={.status.podIP}");
-    await expect.poll(() => inAgent(one, dial(canary)), patiently).toBe("0\n");
-    await expect.poll(calls, patiently).toBe(1);
+    await vi.waitFor(async () => expect(await inAgent(one, dial(canary))).toBe("0\n"), patiently);
+    await vi.waitFor(async () => expect(await calls()).toBe(1), patiently);
   });
 
   it("keeps the other cluster's member away from it", async () => {
