@@ -27,6 +27,7 @@ resource "honest_cluster" "management" {
 resource "honest_node_group" "members" {
   cluster        = honest_cluster.management.handle
   name           = "members"
+  instance_types = ["local.cpu2.mem4096"]
   scaling_config = { desired_size = 1 }
 
   # A new member gets its volume up to 10 s sooner.

@@ -16,6 +16,7 @@ const management = new Cluster(stack, "management", {
   deletionProtection: false,
 });
 management.addNodeGroup("members", {
+  instanceTypes: ["local.cpu2.mem4096"],
   scalingConfig: { desiredSize: 1 },
   // a new member gets its volume up to 10 s sooner
   componentFlags: { "kubelet.node-status-update-frequency": "1s" },

@@ -21,8 +21,14 @@ function demoShard(): Shard {
     cloudIntegration: {},
     onDestroy: { volumes: "delete" },
     deletionProtection: false,
-    // A kubelet mounts a volume only after its next status update, which would delay a new member by up to 10 s.
-    nodeGroups: { members: { scalingConfig: { desiredSize: 1 }, componentFlags: { "kubelet.node-status-update-frequency": "1s" } } },
+    nodeGroups: {
+      members: {
+        instanceTypes: ["local.cpu2.mem4096"],
+        scalingConfig: { desiredSize: 1 },
+        // A kubelet mounts a volume only after its next status update, which would delay a new member by up to 10 s.
+        componentFlags: { "kubelet.node-status-update-frequency": "1s" },
+      },
+    },
   });
   return new Shard(stack, "demo-shard", { name: "demo", cluster: management });
 }

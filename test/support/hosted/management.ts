@@ -35,7 +35,12 @@ export async function managementCluster(workers = 1): Promise<Management> {
       onDestroy: { volumes: "delete" },
       controlPlane: { replicas: 1 },
       nodeGroups: {
-        general: { scalingConfig: { desiredSize: workers }, componentFlags: { "kubelet.node-status-update-frequency": "1s" } },
+        general: {
+          // With the default of 2 GiB, three members evict each other's programs from memory.
+          instanceTypes: ["local.cpu2.mem8192"],
+          scalingConfig: { desiredSize: workers },
+          componentFlags: { "kubelet.node-status-update-frequency": "1s" },
+        },
       },
     });
     // the first call writes the kubeconfig
