@@ -21,7 +21,7 @@ OOMScoreAdjust=-999
 WantedBy=multi-user.target
 """
 
-# stats_collect_period: the default of 1s costs more CPU than the rest of an idle containerd, for figures that the kubelet has from cAdvisor
+# stats_collect_period: by default containerd polls every container each second, for figures that the kubelet has from cAdvisor
 CONFIG = """version = 3
 [plugins.'io.containerd.cri.v1.images']
 discard_unpacked_layers = true

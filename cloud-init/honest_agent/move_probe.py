@@ -6,7 +6,6 @@ import contextlib
 import functools
 import http.client
 import json
-import os
 import socket
 import ssl
 import time
@@ -15,6 +14,7 @@ from collections.abc import Callable, Iterator
 from typing import cast
 
 from honest.shapes import Document
+from link import changed
 from move_step import Link, Peer
 
 SECONDS = 2
@@ -28,12 +28,12 @@ def directly(host: str, port: int) -> socket.socket:
 
 
 def context_of(files: tuple[str, ...]) -> ssl.SSLContext:
-    """Loading a key costs more than a handshake, so a context is used until one of its files changes."""
-    return loaded(files, tuple(os.stat(file).st_mtime_ns for file in files))
+    """A context is used until one of its files changes, so that no probe parses a key."""
+    return loaded(files, tuple(changed(files)))
 
 
 @functools.lru_cache(maxsize=8)
-def loaded(files: tuple[str, ...], _changed: tuple[int, ...]) -> ssl.SSLContext:
+def loaded(files: tuple[str, ...], _versions: tuple[tuple[int, int], ...]) -> ssl.SSLContext:
     context = ssl.create_default_context(cafile=files[0])
     # newer Pythons refuse the CAs of kubeadm and of older releases otherwise
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT

@@ -113,8 +113,8 @@ def join(view: View) -> Step | None:
             why = unfit(view.links.get(peer.id) if peer.name else None, view.links.get(view.me.id))
             return wait("the learner %s %s" % (label(peer, view), why)) if why else Step("promote", peer)
     missing = sorted(set(view.target) - {m.url for m in view.members})
-    replaces = len(view.members) > len(view.target) > len(missing)
-    if not missing or (replaces and not view.hold):
+    one_has_arrived, too_many = len(missing) < len(view.target), len(view.members) > len(view.target)
+    if not missing or (one_has_arrived and too_many and not view.hold):
         return None
     return Step("add", Peer(0, view.target[missing[0]], missing[0], True))
 

@@ -130,7 +130,7 @@ export async function applyWork(wanted: Desired, options: WorkOptions): Promise<
   const result = await withTimeLimit(timeoutMs, checkpoint.signal, async (signal) => {
     const moved = first && (await run(first, signal));
     if (moved?.diagnostics.some((d) => d.severity === "error")) return moved;
-    earlier.push({ ...writer.inventory() });
+    if (moved) earlier.push(writer.inventory());
     const last = await run(wanted, signal);
     return moved ? { ...last, did: new Map([...moved.did, ...last.did]) } : last;
   });
@@ -139,7 +139,7 @@ export async function applyWork(wanted: Desired, options: WorkOptions): Promise<
   await events.end();
   const failed = reconciled.diagnostics.some((d) => d.severity === "error");
   const { pending, did } = reconciled;
-  const blocks = isUnknown(planned.blocks) ? doneBlocks(writer, did, earlier) : (planned.blocks ?? null);
+  const blocks = isUnknown(planned.blocks) ? doneBlocks([writer.inventory(), ...earlier], writer.names(), did) : (planned.blocks ?? null);
   const outcome: ObjectValue = {
     blocks,
     steps: isUnknown(planned.steps) ? doneSteps(wanted, writer, did) : (planned.steps ?? null),
@@ -170,10 +170,10 @@ function crashResult(cause: unknown, { log }: Context): Reconciled {
   return { did: new Map(), pending: [], reasons: [], rounds: 0, diagnostics: [error("provider-bug", "Internal provider error", detail)] };
 }
 
-const doneBlocks = (writer: InventoryWriter, did: ReadonlyMap<string, Action>, earlier: readonly Inventory[]): Value =>
-  [...new Set([...writer.names(), ...did.keys()])].sort().map((name) => ({
+const doneBlocks = (inventories: readonly Inventory[], names: readonly string[], did: ReadonlyMap<string, Action>): Value =>
+  [...new Set([...names, ...did.keys()])].sort().map((name) => ({
     name,
-    type: [writer.inventory(), ...earlier].flatMap((objects) => objects[name.replace(deposedSuffix, "")]?.current?.type ?? [])[0] ?? null,
+    type: inventories.flatMap((objects) => objects[name.replace(deposedSuffix, "")]?.current?.type ?? [])[0] ?? null,
     action: did.get(name) ?? "no-op",
   }));
 
