@@ -1,5 +1,5 @@
-// A control plane goes from its machines to a shard and back, under a writer and a watcher: with three members, and with one by way of
-// a second shard. HONEST_KEEP names a folder that keeps the shards and clusters for the next run.
+// A control plane goes from its machines to a shard, to another shard and back, under a writer and a watcher: once with one member and
+// once with three. HONEST_KEEP names a folder that keeps the shards and clusters for the next run.
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Management, managementCluster } from "../support/hosted/management.js";
@@ -24,10 +24,7 @@ afterAll(async () => {
   await management.close();
 });
 
-describe.each([
-  { replicas: 1, route: ["cp", "move-east", "move-west", "cp"] },
-  { replicas: 3, route: ["cp", "move-east", "cp"] },
-])("with $replicas members", ({ replicas, route }) => {
+describe.each([1, 3])("with %i members", (replicas) => {
   const cluster = workloadCluster(`e2e-move${replicas}`, keep && join(keep, String(replicas)));
   const home = (name: string): Home => shards[name] ?? null;
 
@@ -37,7 +34,11 @@ describe.each([
     await cluster.change(merged(baseProps, { controlPlane: { replicas }, vpcConfig: { cidr: `10.91.${replicas}.0/24` } }));
   });
 
-  for (const [from = "", to = ""] of route.slice(1).map((place, n) => [route[n], place]))
+  for (const [from = "", to = ""] of [
+    ["cp", "move-east"],
+    ["move-east", "move-west"],
+    ["move-west", "cp"],
+  ])
     it(`migrates from ${from} to ${to} without a gap above 2 s`, async () => {
       const written = await underLoad(accessOf(cluster), () => migrate(cluster, home(from), home(to)), 1_000);
       await expectMembers(
