@@ -36,7 +36,7 @@ export async function managementCluster(workers = 1): Promise<Management> {
       controlPlane: { replicas: 1 },
       nodeGroups: {
         general: {
-          // With the default of 2 GiB, three members evict each other's programs from memory.
+          // One member may use 2 GiB, which is all that a machine of the default type has.
           instanceTypes: ["local.cpu2.mem8192"],
           scalingConfig: { desiredSize: workers },
           componentFlags: { "kubelet.node-status-update-frequency": "1s" },
