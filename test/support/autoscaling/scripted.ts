@@ -19,6 +19,10 @@ const specOf = (pod: KubeObject): PodSpec => pod.spec as PodSpec;
 const hasCondition = ({ status }: KubeObject, matches: (condition: Readonly<Record<string, string>>) => boolean): boolean =>
   ((status as { conditions?: Record<string, string>[] }).conditions ?? []).some(matches);
 
+/** The real one removes a node that has only DaemonSet pods and mirror pods, such as a hosted cluster's konnectivity agent. */
+const staysWithNode = ({ metadata }: KubeObject): boolean =>
+  metadata.ownerReferences?.[0]?.kind === "DaemonSet" || metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
+
 function fitTogether(pods: readonly PodSpec[], { metadata, spec, status }: TemplateNode): boolean {
   const containers = pods.flatMap((pod) => pod.containers);
   const ports = containers.flatMap(({ ports = [] }) => ports.flatMap(({ hostPort }) => hostPort ?? []));
@@ -72,7 +76,7 @@ export function scriptedAutoscaler(
     const isIdle = pending.length === 0;
     // A node counts as upcoming until the scheduler has had the time to use it.
     const isUsed = ({ metadata }: KubeObject): boolean =>
-      pods.some((pod) => specOf(pod).nodeName === metadata.name && pod.metadata.ownerReferences?.[0]?.kind !== "DaemonSet");
+      pods.some((pod) => specOf(pod).nodeName === metadata.name && !staysWithNode(pod));
 
     for (const { id } of await client.groups()) {
       const failed = (await client.instances(id)).filter(({ status }) => status.instanceState === 2 && status.errorInfo !== null);
