@@ -24,13 +24,16 @@ export interface Sources {
   readonly code: string;
 }
 
-/** Each container's parts of the member's CPU request, memory request and memory limit, in 32nds. The agent's limit allows a test restore. */
+/**
+ * Each container's parts of the member's CPU request, memory request and memory limit, in 32nds. The agent's limit allows a test restore.
+ * On a busy node a CPU request is a weight: a starting API server must not starve etcd, or konnectivity, which carries peer traffic.
+ */
 const shares = {
   agent: [2, 2, 4],
-  "konnectivity-server": [1, 1, 1],
-  etcd: [6, 4, 5],
-  "kube-apiserver": [16, 18, 16],
-  "kube-controller-manager": [5, 5, 4],
+  "konnectivity-server": [4, 1, 1],
+  etcd: [10, 4, 5],
+  "kube-apiserver": [11, 18, 16],
+  "kube-controller-manager": [3, 5, 4],
   "kube-scheduler": [2, 2, 2],
 } as const;
 
