@@ -6,7 +6,7 @@ import { configMap } from "../../provider/kube/object.js";
 import type { ObjectValue } from "../../provider/terraform/framework/value.js";
 import { startWriter } from "../support/api-writer.js";
 import { run } from "../support/demo-project.js";
-import { type Management, managementCluster } from "../support/hosted/management.js";
+import { type Management, managementCluster, weighWorkers } from "../support/hosted/management.js";
 import { type Members, membersIn, patiently } from "../support/hosted/members.js";
 import { must } from "../support/user-project.js";
 
@@ -15,6 +15,7 @@ let members: Members;
 
 beforeAll(async () => {
   management = await managementCluster(2);
+  await weighWorkers(management, 3);
 });
 afterAll(() => management.close());
 
@@ -64,13 +65,31 @@ describe("membership", () => {
     await members.whole(1);
     expect(await members.kubectl("get", "pvc", "-o", "name")).toBe("persistentvolumeclaim/etcd-member-a-0\n");
   });
+
+  it("refuses a larger volume before anything restarts, if the StorageClass cannot expand it", async () => {
+    const before = await pods();
+    await expect(members.apply({ volume_gib: 3, size: "medium" })).rejects.toThrow(/to 3 GiB: .*Set the size back to 2/);
+    await members.apply({ volume_gib: 2, size: "small" });
+    expect(await pods()).toEqual(before);
+  });
+
+  it("expands the claim without a restart, if the StorageClass allows it", async ({ onTestFinished }) => {
+    // The local driver cannot grow a volume, so only the request changes.
+    const allow = (allowVolumeExpansion: boolean) =>
+      members.kubectl("patch", "storageclass", "standard", "-p", JSON.stringify({ allowVolumeExpansion })).then(() => undefined);
+    await allow(true);
+    onTestFinished(() => allow(false));
+    const before = await pods();
+    await members.apply({ volume_gib: 3 });
+    expect(await members.kubectl("get", "pvc", "-o", "jsonpath={..spec.resources.requests.storage}")).toBe("3Gi");
+    expect(await pods()).toEqual(before);
+  });
 });
 
 describe("upgrade", () => {
   // A second Kubernetes takes too long to build, so the older version is the same programs under another tag.
   beforeAll(async () => {
-    const listed = await must(run("docker", ["ps", "--format", "{{.Names}}", "--filter", `name=^${management.cluster.name}-general-`]));
-    for (const machine of listed.stdout.trim().split("\n"))
+    for (const machine of await management.workers())
       for (const image of ["apiserver", "controller-manager", "scheduler"].map((name) => `registry.k8s.io/kube-${name}`))
         await must(
           run("docker", ["exec", machine, "ctr", "-n", "k8s.io", "images", "tag", "--force", `${image}:v1.36.3`, `${image}:v1.36.2`]),

@@ -37,10 +37,12 @@ function want(fields: object): void {
 /** Returns Terraform's output. */
 async function applied(): Promise<string> {
   let output = "";
-  await underLoad((await project.state("honest_cluster.this")).admin_access as Access, async () => {
+  const apply = async () => {
     output = (await must(project.terraform("apply", "-input=false", "-auto-approve"))).stdout;
-  });
+  };
+  const written = await underLoad((await project.state("honest_cluster.this")).admin_access as Access, apply, 1_000);
   await project.emptyPlan();
+  expect.soft(written.longestGapMs).toBeLessThanOrEqual(2_000);
   return output;
 }
 

@@ -2,7 +2,7 @@
 // once with three. HONEST_KEEP names a folder that keeps the shards and clusters for the next run.
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type Management, managementCluster } from "../support/hosted/management.js";
+import { type Management, managementCluster, weighWorkers } from "../support/hosted/management.js";
 import { accessOf, expectMembers, type Home, migrate, underLoad } from "../support/hosted/migration.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
@@ -13,6 +13,7 @@ const shards: Record<string, TestShard> = {};
 
 beforeAll(async () => {
   management = await managementCluster();
+  await weighWorkers(management, 3);
   await Promise.all(
     ["move-east", "move-west"].map(async (name) => (shards[name] = await shardIn(management, name, {}, keep && join(keep, name)))),
   );

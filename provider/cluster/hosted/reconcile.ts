@@ -14,7 +14,7 @@ import { describeUnready, type MemberState, readMembers } from "./observe.js";
 import { applyAll, awaitMembers, inOrder, type Operation, retrying, type Step } from "./operation.js";
 import { deleteMember, deleteSources } from "./remove.js";
 import { takeSnapshot } from "./snapshot.js";
-import { keepVolumes } from "./volumes.js";
+import { expandVolumes, retainVolumes } from "./volumes.js";
 
 export interface Reconciling extends Operation<ControlPlaneInput> {
   readonly revision: Revision;
@@ -176,7 +176,9 @@ export async function reconcile(operation: Reconciling, members: readonly Member
     ...rest,
     // From here on, an empty volume can only join.
     () => applyAll(operation, [settingsObject({ ...input, mayBootstrap: false, restoreSource: null }, input.letters)]),
-    () => keepVolumes(operation),
+    () => retainVolumes(operation),
+    // A claim that replaced a lost one has the size of the StatefulSet's template, which cannot change.
+    () => expandVolumes(operation),
     () => deleteSources(operation, [revision.document, revision.code]),
   ]);
 }

@@ -32,18 +32,24 @@ function setPolicy(operation: Operation, claim: KubeObject, policy: "Retain" | "
   });
 }
 
-/** Retains each volume, and expands those that are smaller than wanted. */
-export async function keepVolumes(operation: Operation<ControlPlaneInput>): Promise<Outcome<unknown>> {
+export async function retainVolumes(operation: Operation): Promise<Outcome<unknown>> {
+  const claims = await readClaims(operation);
+  return claims.ok ? inOrder(claims.value.map((claim) => () => setPolicy(operation, claim, "Retain"))) : claims;
+}
+
+/** Expands the claims that are smaller than wanted. Kubernetes allows that only once they are bound. */
+export async function expandVolumes(operation: Operation<ControlPlaneInput>): Promise<Outcome<unknown>> {
   const { client, signal, input } = operation;
   const claims = await readClaims(operation);
   if (!claims.ok) return claims;
-  const expand = async (claim: KubeObject): Promise<Outcome<unknown>> => {
-    const [, gib] = /^(\d+)Gi$/.exec(string(record(record(record(claim.spec).resources).requests).storage) ?? "") ?? [];
-    if (!(Number(gib) < input.volumeGib)) return ok(undefined);
-    const spec = { resources: { requests: { storage: `${input.volumeGib}Gi` } } };
-    return retrying(operation, `expanding ${claim.metadata.name}`, () => client.patch(keyOf(claim), { spec }, { signal }));
-  };
-  return inOrder(claims.value.flatMap((claim) => [() => setPolicy(operation, claim, "Retain"), () => expand(claim)]));
+  const small = claims.value.filter(({ spec, status }) => {
+    const [, gib] = /^(\d+)Gi$/.exec(string(record(record(record(spec).resources).requests).storage) ?? "") ?? [];
+    return record(status).phase === "Bound" && Number(gib) < input.volumeGib;
+  });
+  const spec = { resources: { requests: { storage: `${input.volumeGib}Gi` } } };
+  const expand = (claim: KubeObject) =>
+    retrying(operation, `expanding ${claim.metadata.name}`, () => client.patch(keyOf(claim), { spec }, { signal }));
+  return inOrder(small.map((claim) => () => expand(claim)));
 }
 
 /** Waits until the claims and their volumes are gone, which is after the pods that use them. */

@@ -4,7 +4,7 @@ import { describeUnready, type MemberState, readMembers } from "../../cluster/ho
 import { type Operation, retrying } from "../../cluster/hosted/operation.js";
 import { applySettings, reconcile } from "../../cluster/hosted/reconcile.js";
 import { deleteControlPlane } from "../../cluster/hosted/remove.js";
-import { readClaims } from "../../cluster/hosted/volumes.js";
+import { expandVolumes, readClaims } from "../../cluster/hosted/volumes.js";
 import { oldestOf } from "../../cluster/rollout/versions.js";
 import { formatOpening, windowState } from "../../cluster/rollout/window.js";
 import { secret } from "../../kube/object.js";
@@ -37,6 +37,14 @@ const notApplied = (value: ObjectValue, failure: Failure): Diagnostic =>
     `${capital(describeFailure(failure))}. The next apply continues from here. Its pods are in namespace ${value.namespace} of the management cluster; the container "agent" logs what a member waits for.`,
   );
 
+const notExpanded = (prior: ObjectValue, planned: ObjectValue, failure: Failure): Diagnostic =>
+  error(
+    "hosted-change-refused",
+    `Cannot expand the etcd volumes of cluster ${prior.cluster} to ${planned.volume_gib} GiB`,
+    `${capital(describeFailure(failure))}. The members are unchanged. Set the size back to ${prior.volume_gib}, or migrate to a shard whose StorageClass allows expansion.`,
+    ["volume_gib"],
+  );
+
 /** A failed create stores nothing: a tainted resource would be replaced, and its volumes deleted. */
 export async function applyControlPlane({ prior, planned, private: held }: ApplyRequest, context: Context): Promise<StateResponse> {
   const refused = (diagnostic: Diagnostic): StateResponse => ({ state: prior, private: held, diagnostics: [diagnostic] });
@@ -45,6 +53,14 @@ export async function applyControlPlane({ prior, planned, private: held }: Apply
   const operation = { ...base, input, revision, skipSnapshot: isSnapshotSkipped(input.cluster) };
   const members = await retrying(operation, "reading the members", () => readMembers(base.client, input, { signal: base.signal }));
   if (!members.ok) return refused(notApplied(planned, members.failure));
+  // First: a member with a full volume never becomes ready, and a size that is stored cannot be taken back.
+  if (prior !== null && input.move !== "leaves" && input.volumeGib > Number(prior.volume_gib)) {
+    const expanded = await expandVolumes(operation);
+    if (!expanded.ok)
+      return refused(
+        expanded.failure.kind === "status" ? notExpanded(prior, planned, expanded.failure) : notApplied(planned, expanded.failure),
+      );
+  }
   if (prior !== null && (input.move === "leaves" || typeof planned.pending === "string")) {
     const applied = await applySettings(operation, members.value);
     return applied.ok ? { state: planned, private: held } : refused(notApplied(planned, applied.failure));

@@ -3,6 +3,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type WorkloadCluster, workloadCluster } from "../../e2e/workloads/cluster.js";
+import { run } from "../demo-project.js";
+import { must } from "../user-project.js";
 
 export interface Management {
   readonly cluster: WorkloadCluster;
@@ -12,6 +14,8 @@ export interface Management {
   readonly kubeconfig: string;
   /** The attributes of its first resource of this type, secrets included. */
   attributes(type: string): Readonly<Record<string, unknown>>;
+  /** The names of its workers' containers. */
+  workers(): Promise<readonly string[]>;
   /** Destroys the cluster, unless it is kept. */
   close(): Promise<void>;
 }
@@ -56,6 +60,18 @@ export async function managementCluster(workers = 1): Promise<Management> {
       if (!found) throw new Error(`the management cluster has no ${type}`);
       return found.attributes;
     },
+    async workers() {
+      const listed = await must(run("docker", ["ps", "--format", "{{.Names}}", "--filter", `name=^${cluster.name}-general-`]));
+      return listed.stdout.trim().split("\n");
+    },
     close: async () => (kept ? undefined : cluster.destroy()),
   };
+}
+
+/**
+ * For tests that judge latency. Docker shares a busy host evenly between containers, so three members on one worker would together get as much
+ * CPU as one control plane machine. A much higher weight starves the machines instead.
+ */
+export async function weighWorkers(management: Management, membersEach: number): Promise<void> {
+  await must(run("docker", ["update", "--cpu-shares", String(1024 * membersEach), ...(await management.workers())]));
 }

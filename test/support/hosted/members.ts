@@ -106,7 +106,8 @@ export async function membersIn(management: Management, name: string): Promise<M
       config = { ...config, ...attributes };
       const planned = await plan();
       const response = await resource.create({ prior: state, planned, config, private: held }, context);
-      expect(response.diagnostics ?? []).toEqual([]);
+      const said = (response.diagnostics ?? []).map(({ summary, detail }) => `${summary}: ${detail}`);
+      if (said.length > 0) throw new Error(said.join("\n"));
       [state, held, config] = [response.state, response.private ?? {}, { ...config, born: true }];
       expect((await plan()).revision).toBe(state?.revision);
     },
