@@ -75,8 +75,7 @@ export function scriptedAutoscaler(
     let pending = pods.filter((pod) => !specOf(pod).nodeName && hasCondition(pod, ({ reason }) => reason === "Unschedulable")).map(specOf);
     const isIdle = pending.length === 0;
     // A node counts as upcoming until the scheduler has had the time to use it.
-    const isUsed = ({ metadata }: KubeObject): boolean =>
-      pods.some((pod) => specOf(pod).nodeName === metadata.name && !staysWithNode(pod));
+    const isUsed = ({ metadata }: KubeObject): boolean => pods.some((pod) => specOf(pod).nodeName === metadata.name && !staysWithNode(pod));
 
     for (const { id } of await client.groups()) {
       const failed = (await client.instances(id)).filter(({ status }) => status.instanceState === 2 && status.errorInfo !== null);
