@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Access } from "../../provider/kube/access.js";
 import { type HclProject, hclProject } from "../support/hcl-project.js";
-import { type Management, managementCluster } from "../support/hosted/management.js";
+import { type Management, managementCluster, weighWorkers } from "../support/hosted/management.js";
 import { underLoad } from "../support/hosted/migration.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { must } from "../support/user-project.js";
@@ -15,6 +15,7 @@ let controlPlane = "control_plane = { replicas = 1 }";
 
 beforeAll(async () => {
   management = await managementCluster();
+  await weighWorkers(management, 3);
   shard = await shardIn(management, "move-hcl");
   project = await hclProject(name);
   project.change("scaling_config = { desired_size = 1 }\n  labels", "scaling_config = { desired_size = 0 }\n  labels");
