@@ -123,7 +123,8 @@ async function awaitDns(client: KubeClient, options: InstallOptions): Promise<Ou
 async function awaitNodes(client: KubeClient, input: DesiredCluster, options: InstallOptions): Promise<Outcome<readonly string[]>> {
   const { clock, signal } = options;
   const expected: readonly ExpectedNode[] = [
-    ...Object.keys(input.members).map((name) => ({ name, machineId: null })),
+    // The Node of a replaced machine has the same name, and stays Ready for a while.
+    ...Object.keys(input.members).map((name) => ({ name, machineId: options.pendingNodes.get(name)?.vmId ?? null })),
     ...input.workers.map((worker) => ({ name: worker.nodeName, machineId: worker.vmId })),
   ];
   const issuedAt = new Map<string, number>();

@@ -24,6 +24,7 @@ export interface Member {
 /** A node that was created before the cluster was ready. Its labels and taints are applied with the core components. */
 export interface PendingNode {
   readonly nodeName: string;
+  readonly vmId: string;
   readonly pool: string;
   readonly gen: string;
   readonly labels: Readonly<Record<string, string>>;

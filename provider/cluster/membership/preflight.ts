@@ -32,6 +32,8 @@ export async function awaitPreflight(removal: Removal): Promise<Outcome<Passed>>
       const lasted = downSince !== null && clock.now() - downSince >= outageMs;
       if (!snapshot.ok && !isOutage(removal, snapshot.failure, lasted)) return snapshot;
       const facts = snapshot.ok ? factsOf(snapshot.value) : unreachableFacts(snapshot.failure);
+      // The replacement's Create must not take a later outage for a bootstrap.
+      if (facts.complete && !facts.tornDown && plan.how === "replace") removal.shared.complete = true;
       const verdict = runChecks(removal, facts);
       switch (verdict.verdict) {
         case "skip":

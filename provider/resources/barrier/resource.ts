@@ -137,9 +137,16 @@ export const honestBarrier: Resource = {
   async read({ state, private: seen }: ReadRequest, context): Promise<StateResponse> {
     const input = barrierInput(state);
     // The cluster was ready once, so all resources in this process must treat an unreachable API as an outage, not as bootstrap.
-    if (state.complete === true) clusterRunState(context, input.access).complete = true;
+    const marks = clusterRunState(context, input.access);
+    if (state.complete === true) marks.complete = true;
     const facts = await clusterFacts(context, input.access);
-    if (!facts.ok) return { state, private: seen, diagnostics: [unreachableWarning(input.cluster, input.access.endpoint, facts.failure)] };
+    if (!facts.ok)
+      return {
+        // The nodes are planned by now. A new control plane machine changes no argument here, so the missing digest causes the update.
+        state: marks.mayDeferJoin ? { ...state, core_version: null } : state,
+        private: seen,
+        diagnostics: [unreachableWarning(input.cluster, input.access.endpoint, facts.failure)],
+      };
     const { complete, tornDown, nodes } = facts.value;
     const versions = versionsIn(nodes, controlPlaneOf(input));
     const now = clusterClient(context, input.access).now();

@@ -3,6 +3,6 @@ import type { ClusterRunState } from "../shared/session.js";
 import type { NodeInput } from "./schema.js";
 
 /** Queues the node's labels, taints and membership ID. honest_barrier applies them once all nodes are Ready. */
-export function deferToBarrier({ pendingNodes }: ClusterRunState, { nodeName, pool, labels, taints }: NodeInput, gen: string): void {
-  pendingNodes.set(nodeName, { nodeName, pool, gen, labels, taints });
+export function deferToBarrier({ pendingNodes }: ClusterRunState, { nodeName, vmId, pool, labels, taints }: NodeInput, gen: string): void {
+  pendingNodes.set(nodeName, { nodeName, vmId, pool, gen, labels, taints });
 }

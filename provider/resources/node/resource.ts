@@ -5,9 +5,11 @@ import { parseTaint } from "../../cluster/membership/labels.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
+import { accessFrom, isWholeAccess } from "../shared/access.js";
 import { badTimeouts, text, textMap, texts } from "../shared/decode.js";
 import { isMachineGone } from "../shared/gone.js";
 import { badTimeout } from "../shared/messages.js";
+import { clusterRunState } from "../shared/session.js";
 import { createNode, updateNode } from "./create.js";
 import { deleteNode } from "./delete.js";
 import { planNode } from "./plan.js";
@@ -56,6 +58,10 @@ export const honestNode: Resource = {
   async plan(request, context) {
     const refused = zoneChangeRefusal(request);
     if (refused.length > 0) return { planned: request.prior, diagnostics: refused };
+    const { prior, proposed, private: seen } = request;
+    // A replacement is planned a second time, without a prior state.
+    if (prior === null && proposed !== null && seen.complete !== true && isWholeAccess(proposed.access))
+      clusterRunState(context, accessFrom(proposed)).mayDeferJoin = true;
     return planNode(request, isMachineGone(context, text(request.prior?.vm_id) ?? ""));
   },
   create: createNode,

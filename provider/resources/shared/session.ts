@@ -38,6 +38,8 @@ export const operationOptions = ({ clock, signal, log }: Context, timeoutMs: num
 });
 
 export interface ClusterRunState extends RunState {
+  /** This plan creates a membership without knowing that the cluster was ready. In an outage, its Create leaves the wait to honest_barrier. */
+  mayDeferJoin: boolean;
   /** Existing control plane nodes whose new boot document in this plan would allow them to bootstrap a cluster. */
   readonly wouldBootstrap: Set<string>;
   /** Control plane nodes with a new, empty disk whose boot document names the snapshot of a restore that they have already run. */
@@ -47,6 +49,6 @@ export interface ClusterRunState extends RunState {
 }
 export const clusterRunState = (context: Context, access: Access): ClusterRunState =>
   context.once<ClusterRunState>(`cluster/marks/${accessKey(access)}`, () => ({
-    ...{ tornDown: false, complete: false, restoring: false },
+    ...{ tornDown: false, complete: false, restoring: false, mayDeferJoin: false },
     ...{ pendingNodes: new Map(), goingDown: new Set(), wouldBootstrap: new Set(), restoredAgain: new Set(), pendingPools: new Map() },
   }));
