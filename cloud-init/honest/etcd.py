@@ -146,6 +146,9 @@ def settle(doc):
         begin(doc, detail)
     elif action == "join":
         decided(doc, "existing", join(doc, [members[n] for n, a in peers.items() if a and a["quorum"]]))
+    elif "joins" in doc and not os.path.exists(peer.MET):
+        # empty disks are expected here, and the usual advice to restore would discard a running cluster's writes
+        raise Waiting("waiting for the migration to add this node to etcd")
     else:
         raise Waiting(detail)
 

@@ -172,6 +172,8 @@ class Rounds:
         paused = ()
         if self.move and self.move.out:
             paused = (Trust, Keeper, Healer, Backup, Unstarted, ApiServer)
+        elif self.move and self.move.joins:
+            paused = (Backup, Unstarted)
         elif self.move and self.move.moving:
             paused = (Unstarted,)
         return [duty for duty in self.duties if not isinstance(duty, paused)]

@@ -124,6 +124,13 @@ def test_a_birth_that_this_document_does_not_know_is_not_joined(machine, monkeyp
     assert not (machine / "birth.json").exists()
 
 
+def test_the_target_of_a_migration_does_not_advise_a_restore(machine, monkeypatch):
+    monkeypatch.setattr(etcd.prepare, "endpoint", lambda _doc: None)
+    asked(monkeypatch, {"10.0.0.12": dict(answer(), spent=True)})
+    with pytest.raises(host.Waiting, match=r"^waiting for the migration to add this node to etcd$"):
+        etcd.settle(dict(documents.control_plane(), joins=True))
+
+
 def test_what_is_decided_stays(machine, monkeypatch):
     (machine / "start.json").write_text(json.dumps(START))
     (machine / "etcd/member").mkdir()

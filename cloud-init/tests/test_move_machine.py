@@ -10,6 +10,7 @@ import pytest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "honest_agent"))
 import hosts_file
+import main
 import move_machine
 import retire
 
@@ -74,3 +75,10 @@ def test_an_invitation_that_is_out_of_date_is_ignored(m):
     (m.at / "DISK/etcd/member/wal").mkdir()
     m.machine.join(7, PEERS)
     assert (m.at / "DISK/etcd/member/wal").exists()
+
+
+@pytest.mark.parametrize("joins", [True, False])
+def test_a_new_machine_takes_snapshots_only_after_it_has_joined(joins):
+    backup = object.__new__(main.Backup)
+    rounds = types.SimpleNamespace(duties=[backup], move=types.SimpleNamespace(out=False, moving=True, joins=joins))
+    assert main.Rounds.active(rounds) == ([] if joins else [backup])
