@@ -1,6 +1,6 @@
 // Brings a hosted control plane to its desired state. Every step starts from what the management cluster has, so an apply that was
 // interrupted continues where it stopped.
-import { type MemberLetter, memberName } from "../../../constructs/spec/hosted-names.js";
+import { type MemberLetter, memberName, slotServices } from "../../../constructs/spec/hosted-names.js";
 import { keyOf, secret } from "../../kube/object.js";
 import { isNotFound, type Outcome, ok, withContext } from "../../kube/outcome.js";
 import { done, notYet, poll } from "../../kube/poll.js";
@@ -147,6 +147,17 @@ async function snapshotBeforeUpgrade(operation: Reconciling, members: readonly M
     : withContext(taken.failure, `the upgrade has not begun (HONEST_PAAS_NO_SNAPSHOT=${input.cluster} skips the snapshot)`);
 }
 
+/**
+ * A pod is unready while any of its containers restarts, as a controller manager does after it has lost its lease. An only member has none
+ * to stand in for it, so it stays in the Service and the load balancer's health check alone decides.
+ */
+function routeApi(operation: Reconciling, memberCount: number): Promise<Outcome<unknown>> {
+  const { client, signal, input } = operation;
+  const service = { apiVersion: "v1", kind: "Service", namespace: input.namespace, name: slotServices.api };
+  const spec = { publishNotReadyAddresses: memberCount === 1 };
+  return retrying(operation, "updating the API's Service", () => client.patch(service, { spec }, { signal }));
+}
+
 /** `members`: as read before. */
 export async function reconcile(operation: Reconciling, members: readonly MemberState[]): Promise<Outcome<unknown>> {
   const { input, revision } = operation;
@@ -156,12 +167,14 @@ export async function reconcile(operation: Reconciling, members: readonly Member
   const services = input.letters.map((letter) => serviceObject(input, letter));
   const prepare = () => applyAll(operation, [...commonObjects(input), ...revision.objects, settingsObject(input, letters), ...services]);
   const missing = input.letters.filter((letter) => !members.some((member) => member.letter === letter));
+  const route = () => routeApi(operation, members.length + missing.length);
   // The migration decides when a member joins, and nothing is restarted during it.
-  if (input.move !== null) return inOrder([prepare, () => applyMembers(operation, missing, members)]);
+  if (input.move !== null) return inOrder([prepare, route, () => applyMembers(operation, missing, members)]);
   const { first, rest } = updateSteps(operation, members);
   const surplus = members.filter(({ letter }) => !input.letters.includes(letter));
   return inOrder([
     prepare,
+    route,
     () => snapshotBeforeUpgrade(operation, members),
     // They hold data from before the restore, and would go on serving it.
     ...(input.restoreSource === null
@@ -173,6 +186,7 @@ export async function reconcile(operation: Reconciling, members: readonly Member
         )),
     ...first,
     ...(input.restoreSource === null ? shrinkSteps(operation, surplus, listed.value) : []),
+    ...(surplus.length > 0 ? [() => routeApi(operation, input.letters.length)] : []),
     ...rest,
     // From here on, an empty volume can only join.
     () => applyAll(operation, [settingsObject({ ...input, mayBootstrap: false, restoreSource: null }, input.letters)]),

@@ -27,6 +27,7 @@ function management() {
       unready.delete(name);
       return ok(objects.delete(`${kind}/${name}`));
     };
+  const routes: string[] = [];
   let asked: unknown = null;
   const reports = (): KubeObject => {
     const [at, names] = [new Date(clock.now()).toISOString(), Object.keys(settings().members)];
@@ -52,8 +53,9 @@ function management() {
       }
       return ok(pods);
     },
-    async patch(_: ObjectKey, { data }: { data: { _snapshot?: string } }) {
-      if (data._snapshot) [asked] = [{ at: JSON.parse(data._snapshot).at, name: "taken" }, log.push("snapshot")];
+    async patch(_: ObjectKey, { data, spec }: { data?: { _snapshot?: string }; spec?: { publishNotReadyAddresses: boolean } }) {
+      if (spec) routes.push(`${spec.publishNotReadyAddresses ? "all" : "ready"} of ${all("StatefulSet").length}`);
+      if (data?._snapshot) [asked] = [{ at: JSON.parse(data._snapshot).at, name: "taken" }, log.push("snapshot")];
       return ok({});
     },
     ...{ delete: remove("delete"), post: remove("evict") },
@@ -70,7 +72,7 @@ function management() {
     );
     return [...log, ...(outcome.ok ? [] : [outcome.failure.kind])];
   }
-  return { apply, unready, settings, secrets: () => all("Secret").length };
+  return { apply, unready, routes, settings, secrets: () => all("Secret").length };
 }
 
 const flag = (level: string) => ({ component_flags: { "kube-apiserver.v": level } });
@@ -115,4 +117,10 @@ it("restarts all members at once for a restore, and then forgets the snapshot's 
   const restore = { restore: { number: 1, sha256: "0" }, restore_source: { url: "https://a/b", not_after: "" } };
   expect(await cluster.apply(restore)).toEqual(["delete member-a-0", "delete member-b-0", "delete member-c-0"]);
   expect(cluster.settings().restore).toBeNull();
+});
+
+it("routes the API to an unready pod only while there is no other member", async () => {
+  const cluster = management();
+  for (const replicas of [1, 3, 1]) await cluster.apply({ replicas });
+  expect(cluster.routes).toEqual(["all of 0", "ready of 1", "ready of 3", "all of 1"]);
 });
