@@ -34,7 +34,7 @@ def stages(doc):
         from honest import control_plane, disk, etcd
 
         own = (
-            ("certificates", control_plane.certificates),
+            ("certificates", control_plane.issue_once),
             ("etcd disk", disk.prepare),
             ("etcd bootstrap", etcd.settle),
             ("etcd", etcd.start),

@@ -16,6 +16,8 @@ from honest.network import own_address
 
 CONFIG = "/etc/honest-paas/kubeadm-%s.yaml"
 BUNDLE = PKI + "/client-bundle.crt"
+# exists while the certificates of this boot are complete
+ISSUED = "/run/honest-issued"
 
 
 def trust(doc):
@@ -124,6 +126,16 @@ def certificates(doc):
     for name in ("etcd-server", "etcd-peer", "etcd-healthcheck-client", "apiserver-etcd-client"):
         phase("local", "certs", name)
     phase("external", "certs", "all")
+
+
+def issue_once(doc):
+    """A stage that fails later starts all stages again, and by then etcd runs and reads these files at each handshake."""
+    if os.path.exists(ISSUED):
+        if lasts(PKI + "/etcd/peer.crt", 0):
+            return
+        os.remove(ISSUED)
+    certificates(doc)
+    write(ISSUED, "")
 
 
 def components(doc):
