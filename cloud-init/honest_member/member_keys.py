@@ -91,7 +91,7 @@ def certificate_policy(member: Member) -> Document:
 
 
 def install(member: Member) -> None:
-    """Once in a pod's life: after a restart of the agent alone, the files are there and in use."""
+    """After a restart of the agent alone, the files are there and in use. The pod's other containers wait for `complete`."""
     doc, complete = member.doc, STATE + "/boot.json"
     if os.path.exists(complete):
         return
@@ -106,7 +106,9 @@ def install(member: Member) -> None:
         list(pool.map(lambda leaf: issue(doc, leaf, policy_for(leaf, policy)["lifetime"], now), doc["leaves"]))
     # the backup jobs read it there; a link, because it holds keys and STATE is on the node's disk
     write(CONFIG + "/boot.json", json.dumps({name: part for name, part in doc.items() if name != "files"}), 0o600)
-    os.symlink(CONFIG + "/boot.json", complete)
+    # after a reboot of the node, the link is still there
+    if not os.path.islink(complete):
+        os.symlink(CONFIG + "/boot.json", complete)
 
 
 def look_at(leaf: Document) -> Document:

@@ -1,6 +1,7 @@
 """A hosted member's certificates, issued and renewed by the real openssl."""
 
 import json
+import shutil
 import sys
 import time
 from pathlib import Path
@@ -54,6 +55,14 @@ def test_a_restart_of_the_agent_keeps_the_keys(member):
     before = seen("proxy")["digest"]
     member_keys.install(member)
     assert seen("proxy")["digest"] == before
+
+
+def test_a_reboot_of_the_node_empties_the_memory_and_gets_new_keys(member):
+    before = seen("proxy")["digest"]
+    shutil.rmtree(member_keys.CONFIG)
+    member_keys.install(member)
+    assert seen("proxy")["digest"] not in (None, before)
+    assert Path(member_keys.STATE, "boot.json").exists()
 
 
 def test_only_what_is_due_is_renewed_and_a_leaf_that_is_never_reloaded_restarts_the_pod(member):
