@@ -74,8 +74,12 @@ const sharedFlags = (input: PodInput): Readonly<Record<Component, Flags>> => ({
   "kube-scheduler": elected("kube-scheduler"),
 });
 
-/** The kubelet probes a pod at its address, not on loopback. The namespace's network policy keeps all others out. */
-const probed = { "bind-address": "0.0.0.0" };
+const probed = {
+  // The kubelet probes a pod at its address, not on loopback. The namespace's network policy keeps all others out.
+  "bind-address": "0.0.0.0",
+  // It verifies no certificate. Without one, each component would generate RSA keys while the API server needs the CPU to start.
+  ...{ "tls-cert-file": `${pki}/apiserver.crt`, "tls-private-key-file": `${pki}/apiserver.key` },
+};
 
 const hostedFlags = (input: PodInput): Readonly<Record<Component, Flags>> => ({
   "kube-apiserver": {

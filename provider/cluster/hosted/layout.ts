@@ -27,6 +27,8 @@ export const memberPaths = {
   pki: "/etc/kubernetes/pki",
   etcdConfig: "/etc/kubernetes/etcd.json",
   state: "/var/lib/honest-paas",
+  /** Resolves once the agent has written all keys and configuration files. */
+  installed: "/var/lib/honest-paas/boot.json",
   volume: "/var/lib/honest-paas/etcd-disk",
   audit: "/var/log/kubernetes/audit",
   /** The rest is mounted only in the agent. */

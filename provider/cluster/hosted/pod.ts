@@ -1,4 +1,4 @@
-// A member's pod. The agent, konnectivity and etcd are native sidecars: they start in that order, each when the agent's probe permits it,
+// A member's pod. The agent, konnectivity and etcd are native sidecars: they start in that order, each when the one before permits it,
 // and stop in reverse after the API server has drained. Pure.
 import { createHash } from "node:crypto";
 import { componentImages } from "../../../constructs/spec/component-images.js";
@@ -101,7 +101,9 @@ function sidecars(input: PodInput, letter: MemberLetter, revision: string): read
         ],
         ...(["code", "document", "settings", "management"] as const).map((one) => mount(one, memberPaths[one], true)),
       ],
-      startupProbe: startup(memberPorts.agent, agentPaths.keys),
+      // The kubelet acts on a hook at once, and on a startup probe up to two seconds late. But a pod cannot be deleted during a hook, so it
+      // suits only this wait, which depends on nothing outside the container.
+      lifecycle: { postStart: { exec: { command: ["sh", "-c", `until [ -e ${memberPaths.installed} ]; do sleep 0.05; done`] } } },
       livenessProbe: liveness(get(memberPorts.agent, agentPaths.keys)),
     }),
     container("konnectivity-server", input, {

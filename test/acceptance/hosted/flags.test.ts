@@ -33,8 +33,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 it.each<[Component, readonly string[]]>([
   ["kube-apiserver", ["advertise-address", "egress-selector-config-file", "endpoint-reconciler-type"]],
-  ["kube-controller-manager", ["bind-address", "cluster-signing-cert-file"]],
-  ["kube-scheduler", ["bind-address"]],
+  ["kube-controller-manager", ["bind-address", "cluster-signing-cert-file", "tls-cert-file", "tls-private-key-file"]],
+  ["kube-scheduler", ["bind-address", "tls-cert-file", "tls-private-key-file"]],
 ])("%s differs from kubeadm's only in %j", (component, expected) => {
   const file = readdirSync(folder, { recursive: true, encoding: "utf8" }).find((path) => path.endsWith(`${component}.yaml`));
   const theirs: readonly string[] = parse(readFileSync(join(folder, file ?? ""), "utf8")).spec.containers[0].command;
