@@ -1,6 +1,6 @@
 // Brings a hosted control plane to its desired state. Every step starts from what the management cluster has, so an apply that was
 // interrupted continues where it stopped.
-import { type MemberLetter, memberName, slotServices } from "../../../constructs/spec/hosted-names.js";
+import { type MemberLetter, memberName } from "../../../constructs/spec/hosted-names.js";
 import { keyOf, secret } from "../../kube/object.js";
 import { isNotFound, type Outcome, ok, withContext } from "../../kube/outcome.js";
 import { done, notYet, poll } from "../../kube/poll.js";
@@ -13,6 +13,7 @@ import { commonObjects, type Revision, serviceObject, settingsObject, statefulSe
 import { describeUnready, type MemberState, readMembers } from "./observe.js";
 import { applyAll, awaitMembers, inOrder, type Operation, retrying, type Step } from "./operation.js";
 import { deleteMember, deleteSources } from "./remove.js";
+import { routeApi } from "./route.js";
 import { takeSnapshot } from "./snapshot.js";
 import { expandVolumes, retainVolumes } from "./volumes.js";
 
@@ -147,16 +148,14 @@ async function snapshotBeforeUpgrade(operation: Reconciling, members: readonly M
     : withContext(taken.failure, `the upgrade has not begun (HONEST_PAAS_NO_SNAPSHOT=${input.cluster} skips the snapshot)`);
 }
 
-/**
- * A pod is unready while any of its containers restarts, as a controller manager does after it has lost its lease. An only member has none
- * to stand in for it, so it stays in the Service and the load balancer's health check alone decides.
- */
-function routeApi(operation: Reconciling, memberCount: number): Promise<Outcome<unknown>> {
-  const { client, signal, input } = operation;
-  const service = { apiVersion: "v1", kind: "Service", namespace: input.namespace, name: slotServices.api };
-  const spec = { publishNotReadyAddresses: memberCount === 1 };
-  return retrying(operation, "updating the API's Service", () => client.patch(service, { spec }, { signal }));
-}
+/** The others wait for the first member of a new control plane, so its volume must not queue behind theirs. */
+const startFirst = (operation: Reconciling): readonly Step[] => [
+  () => applyMembers(operation, ["a"], []),
+  () =>
+    awaitMembers(operation, "scheduling the first member", (members) =>
+      describeUnready(members.filter(({ pod }) => !record(pod?.spec).nodeName)),
+    ),
+];
 
 /** `members`: as read before. */
 export async function reconcile(operation: Reconciling, members: readonly MemberState[]): Promise<Outcome<unknown>> {
@@ -167,7 +166,8 @@ export async function reconcile(operation: Reconciling, members: readonly Member
   const services = input.letters.map((letter) => serviceObject(input, letter));
   const prepare = () => applyAll(operation, [...commonObjects(input), ...revision.objects, settingsObject(input, letters), ...services]);
   const missing = input.letters.filter((letter) => !members.some((member) => member.letter === letter));
-  const route = () => routeApi(operation, members.length + missing.length);
+  const present = [...missing, ...members.map(({ letter }) => letter)];
+  const route = () => routeApi(operation, input.mayBootstrap ? ["a"] : present);
   // The migration decides when a member joins, and nothing is restarted during it.
   if (input.move !== null) return inOrder([prepare, route, () => applyMembers(operation, missing, members)]);
   const { first, rest } = updateSteps(operation, members);
@@ -184,9 +184,10 @@ export async function reconcile(operation: Reconciling, members: readonly Member
             () =>
               deleteMember(operation, letter),
         )),
+    ...(input.mayBootstrap && members.length === 0 ? startFirst(operation) : []),
     ...first,
     ...(input.restoreSource === null ? shrinkSteps(operation, surplus, listed.value) : []),
-    ...(surplus.length > 0 ? [() => routeApi(operation, input.letters.length)] : []),
+    ...(surplus.length > 0 || input.mayBootstrap ? [() => routeApi(operation, input.letters)] : []),
     ...rest,
     // From here on, an empty volume can only join.
     () => applyAll(operation, [settingsObject({ ...input, mayBootstrap: false, restoreSource: null }, input.letters)]),

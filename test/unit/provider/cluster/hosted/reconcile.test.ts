@@ -27,7 +27,7 @@ function management() {
       unready.delete(name);
       return ok(objects.delete(`${kind}/${name}`));
     };
-  const routes: string[] = [];
+  const [routes, pending] = [[] as string[], new Set<string>()];
   let asked: unknown = null;
   const reports = (): KubeObject => {
     const [at, names] = [new Date(clock.now()).toISOString(), Object.keys(settings().members)];
@@ -45,6 +45,7 @@ function management() {
         return ok(all(kind).filter(({ metadata }) => labelSelector !== revisionLabel || metadata.labels?.[revisionLabel]));
       const pods = all("Pod").map((pod) => ({
         ...pod,
+        spec: { ...record(pod.spec), nodeName: pending.has(pod.metadata.name) ? undefined : "node" },
         status: { conditions: [{ type: "Ready", status: isBroken(pod) ? "False" : "True" }] },
       }));
       for (const { metadata, spec } of all("StatefulSet").filter((set) => !objects.has(`Pod/${set.metadata.name}-0`))) {
@@ -53,8 +54,14 @@ function management() {
       }
       return ok(pods);
     },
-    async patch(_: ObjectKey, { data, spec }: { data?: { _snapshot?: string }; spec?: { publishNotReadyAddresses: boolean } }) {
-      if (spec) routes.push(`${spec.publishNotReadyAddresses ? "all" : "ready"} of ${all("StatefulSet").length}`);
+    async patch(
+      _: ObjectKey,
+      { data, spec }: { data?: { _snapshot?: string }; spec?: { publishNotReadyAddresses: boolean; selector: object } },
+    ) {
+      if (spec)
+        routes.push(
+          `${spec.publishNotReadyAddresses ? "all" : "ready"} of ${Object.values(spec.selector)[0] ?? "any"} with ${all("StatefulSet").length}`,
+        );
       if (data?._snapshot) [asked] = [{ at: JSON.parse(data._snapshot).at, name: "taken" }, log.push("snapshot")];
       return ok({});
     },
@@ -72,7 +79,7 @@ function management() {
     );
     return [...log, ...(outcome.ok ? [] : [outcome.failure.kind])];
   }
-  return { apply, unready, routes, settings, secrets: () => all("Secret").length };
+  return { apply, unready, pending, routes, settings, members: () => all("StatefulSet").length, secrets: () => all("Secret").length };
 }
 
 const flag = (level: string) => ({ component_flags: { "kube-apiserver.v": level } });
@@ -122,5 +129,15 @@ it("restarts all members at once for a restore, and then forgets the snapshot's 
 it("routes the API to an unready pod only while there is no other member", async () => {
   const cluster = management();
   for (const replicas of [1, 3, 1]) await cluster.apply({ replicas });
-  expect(cluster.routes).toEqual(["all of 0", "ready of 1", "ready of 3", "all of 1"]);
+  expect(cluster.routes).toEqual(["all of a with 0", "all of a with 1", "ready of any with 1", "ready of any with 3", "all of a with 1"]);
+});
+
+it("gives the first member of a new control plane its volume first, and the API until the others serve", async () => {
+  const cluster = management();
+  cluster.pending.add("member-a-0");
+  cluster.unready.add("member-a-0");
+  expect([await cluster.apply({}), cluster.members(), cluster.routes]).toEqual([["timeout"], 1, ["all of a with 0"]]);
+  const other = management();
+  await other.apply({});
+  expect(other.routes).toEqual(["all of a with 0", "ready of any with 3"]);
 });
