@@ -2,8 +2,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { startWriter } from "../support/api-writer.js";
 import { on } from "../support/control-plane-cluster.js";
+import { run } from "../support/demo-project.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
 import { type Members, membersIn, patiently } from "../support/hosted/members.js";
+import { must } from "../support/user-project.js";
 
 describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluster", () => {
   let management: Management;
@@ -63,5 +65,17 @@ describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluste
     console.log(written);
     expect(written.lost).toEqual([]);
     await members.whole(3);
+  });
+
+  it("starts all members again after their nodes reboot, and keeps every write", async () => {
+    const writer = startWriter(members.client, "writer", 250);
+    await expect.poll(() => writer.confirmed(), patiently).toBeGreaterThan(0);
+    await must(run("docker", ["restart", "-t", "0", ...new Set(await nodes())]));
+    const confirmed = writer.confirmed();
+    await expect.poll(() => writer.confirmed(), patiently).toBeGreaterThan(confirmed + 20);
+    await members.whole(3);
+    const written = await writer.stop();
+    console.log(written);
+    expect(written.lost).toEqual([]);
   });
 });
