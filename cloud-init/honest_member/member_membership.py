@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import time
 
@@ -34,14 +33,6 @@ def to_remove(listed: list[Document], answering: set[str], wanted: set[str], suf
         if host.endswith(suffix) and host not in wanted | answering and 2 * len(rest & answering) > len(rest):
             return str(number)
     return None
-
-
-def may_vote(member: Member) -> bool:
-    """In a new cluster, not before the first API server is ready. That makes hundreds of writes in sequence, and each would wait for a
-    second voter whose own API server is starting."""
-    if not member.settings["may_bootstrap"]:
-        return True
-    return any(json.loads(report)["ready"] for report in member.management.data("reports").values())
 
 
 class Membership:
@@ -121,7 +112,7 @@ class Membership:
             print("etcd no longer lists this member; restarting the pod", flush=True)
             volume.mark(volume.REMOVED)
             member.management.delete_pod()
-        elif entry.get("isLearner") and entry.get("name") and may_vote(member):
+        elif entry.get("isLearner") and entry.get("name"):
             # refused until the learner has caught up
             etcd.ask(host, "/v3/cluster/member/promote", {"ID": entry["ID"]})
 

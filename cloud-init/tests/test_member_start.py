@@ -15,7 +15,7 @@ from api import ApiError
 from honest import disk, peer
 from honest.host import StageError, Waiting
 from member import Member
-from member_membership import Membership, to_remove
+from member_membership import to_remove
 
 HOSTS = {name: "member-%s.ns.svc" % name for name in "abc"}
 
@@ -34,10 +34,6 @@ class Management:
     def __init__(self):
         self.settings = {"members": dict(HOSTS), "move": None, "may_bootstrap": True, "restore": None}
         self.claims, self.version, self.down = {}, 1, False
-        self.reports = {}
-
-    def data(self, name):
-        return {"reports": self.reports}[name]
 
     def refresh(self):
         if self.down:
@@ -65,16 +61,11 @@ class World:
             self.listed.append({"ID": "7", **body})
         if path.endswith("/remove"):
             self.listed = [one for one in self.listed if one["ID"] != body["ID"]]
-        if path.endswith("/promote"):
-            self.listed = [{**one, "isLearner": False} if one["ID"] == body["ID"] else one for one in self.listed]
         return {"members": self.listed}
 
-    def member(self, name, number=0, uid="u-1"):
-        doc = {"node": {"name": name}, "host": HOSTS[name], "peer_url": url(name), "cluster": {"uid": uid}}
-        return Member({**doc, "etcd": {"number": number, "config": {}}}, self.management)
-
     def admit(self, name="a", number=0, uid="u-1"):
-        start.admit(self.member(name, number, uid))
+        doc = {"node": {"name": name}, "host": HOSTS[name], "peer_url": url(name), "cluster": {"uid": uid}}
+        start.admit(Member({**doc, "etcd": {"number": number, "config": {}}}, self.management))
         config = json.loads(self.config.read_text())
         return config["initial-cluster-state"], [pair.split("=")[0] for pair in config["initial-cluster"].split(",")]
 
@@ -110,16 +101,6 @@ def test_another_member_waits_and_then_joins_as_a_learner(world):
     # a restart before etcd has data adds no second learner
     assert world.admit("b") == ("existing", ["a", "b"])
     assert world.listed[1:] == [{"ID": "7", "peerURLs": [url("b")], "isLearner": True}]
-
-
-@pytest.mark.parametrize(("bootstrap", "ready", "promoted"), [(True, False, False), (True, True, True), (False, False, True)])
-def test_only_during_the_bootstrap_a_learner_waits_for_the_first_api_server(world, bootstrap, ready, promoted):
-    world.listed = [voter("a")]
-    world.admit("b")
-    world.listed[1]["name"] = "b"
-    world.management.settings["may_bootstrap"], world.management.reports = bootstrap, {"a": json.dumps({"ready": ready})}
-    Membership(world.member("b")).look_from_outside()
-    assert world.listed[1]["isLearner"] is not promoted
 
 
 def test_a_member_with_data_needs_neither_the_management_api_nor_its_peers(world):

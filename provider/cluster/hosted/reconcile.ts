@@ -148,13 +148,13 @@ async function snapshotBeforeUpgrade(operation: Reconciling, members: readonly M
     : withContext(taken.failure, `the upgrade has not begun (HONEST_PAAS_NO_SNAPSHOT=${input.cluster} skips the snapshot)`);
 }
 
-/** The others wait for the first member of a new control plane, so its volume must not queue behind theirs. */
+/**
+ * A new control plane starts as one member and then grows. Started together, the first member's volume could queue behind the others', and
+ * the hundreds of writes of its first start would each wait for a second voter that is starting too.
+ */
 const startFirst = (operation: Reconciling): readonly Step[] => [
   () => applyMembers(operation, ["a"], []),
-  () =>
-    awaitMembers(operation, "scheduling the first member", (members) =>
-      describeUnready(members.filter(({ pod }) => !record(pod?.spec).nodeName)),
-    ),
+  () => awaitMembers(operation, "waiting for the first member", describeUnready),
 ];
 
 /** `members`: as read before. */

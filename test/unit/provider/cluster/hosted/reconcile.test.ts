@@ -27,7 +27,7 @@ function management() {
       unready.delete(name);
       return ok(objects.delete(`${kind}/${name}`));
     };
-  const [routes, pending] = [[] as string[], new Set<string>()];
+  const routes: string[] = [];
   let asked: unknown = null;
   const reports = (): KubeObject => {
     const [at, names] = [new Date(clock.now()).toISOString(), Object.keys(settings().members)];
@@ -45,7 +45,6 @@ function management() {
         return ok(all(kind).filter(({ metadata }) => labelSelector !== revisionLabel || metadata.labels?.[revisionLabel]));
       const pods = all("Pod").map((pod) => ({
         ...pod,
-        spec: { ...record(pod.spec), nodeName: pending.has(pod.metadata.name) ? undefined : "node" },
         status: { conditions: [{ type: "Ready", status: isBroken(pod) ? "False" : "True" }] },
       }));
       for (const { metadata, spec } of all("StatefulSet").filter((set) => !objects.has(`Pod/${set.metadata.name}-0`))) {
@@ -79,7 +78,7 @@ function management() {
     );
     return [...log, ...(outcome.ok ? [] : [outcome.failure.kind])];
   }
-  return { apply, unready, pending, routes, settings, members: () => all("StatefulSet").length, secrets: () => all("Secret").length };
+  return { apply, unready, routes, settings, members: () => all("StatefulSet").length, secrets: () => all("Secret").length };
 }
 
 const flag = (level: string) => ({ component_flags: { "kube-apiserver.v": level } });
@@ -132,9 +131,8 @@ it("routes the API to an unready pod only while there is no other member", async
   expect(cluster.routes).toEqual(["all of a with 0", "all of a with 1", "ready of any with 1", "ready of any with 3", "all of a with 1"]);
 });
 
-it("gives the first member of a new control plane its volume first, and the API until the others serve", async () => {
+it("starts a new control plane with one member, which has the API until the others serve", async () => {
   const cluster = management();
-  cluster.pending.add("member-a-0");
   cluster.unready.add("member-a-0");
   expect([await cluster.apply({}), cluster.members(), cluster.routes]).toEqual([["timeout"], 1, ["all of a with 0"]]);
   const other = management();
