@@ -10,12 +10,24 @@ import { type ProgramProject, programProject } from "../support/program-project.
 import { type Figures, figures, ratios, word } from "./figures.js";
 import { output } from "./process.js";
 import type { Section, Tools } from "./section.js";
+import { table } from "./table.js";
+
+/** Seconds from the first write until /readyz answers, and until the apply ends. */
+interface Times<T> {
+  readonly ready: T;
+  readonly applied: T;
+}
+
+interface Comparison {
+  readonly replicas: number;
+  readonly hosted: Times<Figures>;
+  readonly dedicated: Times<Figures>;
+  /** Of the times until /readyz answers. */
+  readonly ratio: Figures;
+}
 
 export interface HostedBootstrap {
-  /** Seconds. */
-  readonly hosted: Figures;
-  readonly dedicated: Figures;
-  readonly ratio: Figures;
+  readonly comparisons: readonly Comparison[];
   /** GiB. */
   readonly memory: Figures;
 }
@@ -40,14 +52,15 @@ interface Event {
 }
 
 /** `firstWrite`: the resource types whose creation starts the clock. */
-async function secondsToReady(project: ProgramProject, props: object, firstWrite: RegExp): Promise<number> {
+async function bootstrap(project: ProgramProject, controlPlane: object, firstWrite: RegExp): Promise<Times<number>> {
   const port = await freePort();
-  await project.synth({ iaas: { local: { publishedPort: port } }, deletionProtection: false, ...props });
+  await project.synth({ iaas: { local: { publishedPort: port } }, deletionProtection: false, controlPlane });
   let ended = false;
   const applying = project.terraform(["apply", "-json", "-auto-approve", "-input=false"]).finally(() => (ended = true));
   while (!(await isReady(port)) && !ended) await pause(100);
   const readyAt = Date.now();
   const { code, stdout } = await applying;
+  const appliedAt = Date.now();
   if (code !== 0) throw new Error(`terraform apply ended with ${code}:\n${stdout.slice(-4000)}`);
   const events = stdout
     .trim()
@@ -55,7 +68,20 @@ async function secondsToReady(project: ProgramProject, props: object, firstWrite
     .map((line) => JSON.parse(line) as Event);
   const first = events.find(({ type, hook }) => type === "apply_start" && firstWrite.test(hook?.resource.resource_type ?? ""));
   if (!first) throw new Error(`the apply created nothing that matches ${firstWrite}`);
-  return (readyAt - Date.parse(first["@timestamp"])) / 1000;
+  const since = (at: number): number => (at - Date.parse(first["@timestamp"])) / 1000;
+  return { ready: since(readyAt), applied: since(appliedAt) };
+}
+
+interface Runs {
+  readonly replicas: number;
+  readonly hosted: Times<number>[];
+  readonly dedicated: Times<number>[];
+}
+
+function compare({ replicas, hosted, dedicated }: Runs): Comparison {
+  const ready = (runs: readonly Times<number>[]) => runs.map((run) => run.ready);
+  const summary = (runs: readonly Times<number>[]) => ({ ready: figures(ready(runs)), applied: figures(runs.map((run) => run.applied)) });
+  return { replicas, hosted: summary(hosted), dedicated: summary(dedicated), ratio: ratios(ready(hosted), ready(dedicated)) };
 }
 
 /** Anonymous and shared memory of all processes of the pod. The pages of the programs are shared by all members of a node. */
@@ -83,43 +109,76 @@ async function measureIn(management: ProgramProject, { rounds = 5, say, signal }
   await management.synth({
     iaas: { local: { images: ["python", "etcd", "konnectivity-server"] } },
     ...{ vpcConfig: { cidr }, cloudIntegration: {}, onDestroy: { volumes: "delete" }, deletionProtection: false },
-    nodeGroups: { members: { scalingConfig: { desiredSize: 1 }, componentFlags: { "kubelet.node-status-update-frequency": "1s" } } },
+    nodeGroups: {
+      members: {
+        instanceTypes: ["local.cpu2.mem8192"],
+        scalingConfig: { desiredSize: 1 },
+        componentFlags: { "kubelet.node-status-update-frequency": "1s" },
+      },
+    },
   });
   await management.apply();
   const state = JSON.parse((await management.terraform(["state", "pull"])).stdout) as State;
   const shard = await shardIn({ cidr, attributes: (type) => attributesIn(state, type)[0] ?? {} }, "bench");
-  const [hosted, dedicated, memory]: [number[], number[], number[]] = [[], [], []];
+  const all = [1, 3].map((replicas): Runs => ({ replicas, hosted: [], dedicated: [] }));
+  const memory: number[] = [];
   try {
-    for (let round = 1; round <= rounds; round += 1) {
-      signal.throwIfAborted();
-      await withProject(`${name}-hosted`, async (project) => {
-        hosted.push(
-          await secondsToReady(project, { controlPlane: { mode: "hosted", hosted: { shard: shard.handle } } }, /^honest_hosted_slot$/),
+    for (let round = 1; round <= rounds; round += 1)
+      for (const { replicas, hosted, dedicated } of all) {
+        signal.throwIfAborted();
+        await withProject(`${name}-hosted`, async (project) => {
+          hosted.push(await bootstrap(project, { replicas, mode: "hosted", hosted: { shard: shard.handle } }, /^honest_hosted_slot$/));
+          if (replicas > 1) return;
+          await pause(idleSeconds * 1000, undefined, { signal });
+          memory.push(await privateGib(management, hostedNamespace("bench", `${name}-hosted`)));
+        });
+        dedicated.push(
+          await withProject(`${name}-dedicated`, (project) => bootstrap(project, { replicas }, /^honest_local_(network|disk)$/)),
         );
-        await pause(idleSeconds * 1000, undefined, { signal });
-        memory.push(await privateGib(management, hostedNamespace("bench", `${name}-hosted`)));
-      });
-      dedicated.push(await withProject(`${name}-dedicated`, (project) => secondsToReady(project, {}, /^honest_local_(network|disk)$/)));
-      say(`round ${round}: hosted ${hosted.at(-1)} s with ${memory.at(-1)?.toFixed(2)} GiB, dedicated ${dedicated.at(-1)} s`);
-    }
+        say(`round ${round}, ${replicas} replicas: hosted ${hosted.at(-1)?.ready} s, dedicated ${dedicated.at(-1)?.ready} s`);
+      }
   } finally {
     await shard.close();
   }
-  return { hosted: figures(hosted), dedicated: figures(dedicated), ratio: ratios(hosted, dedicated), memory: figures(memory) };
+  return { comparisons: all.map(compare), memory: figures(memory) };
 }
 
 export const hostedBootstrap: Section<HostedBootstrap> = {
   title: "Hosted control planes",
   measure: (tools) => withProject(`${name}-mgmt`, (management) => measureIn(management, tools)),
 
-  limits: ({ hosted, ratio, memory }) => [
-    { what: "hosted control plane, first write to /readyz", figure: word(hosted, 1, " s"), value: hosted.median, most: 15, unit: " s" },
-    { what: "the same ÷ a dedicated control plane", figure: word(ratio, 2, "×"), value: ratio.median, most: 0.5, unit: "×" },
+  limits: ({ comparisons, memory }) => [
+    ...comparisons.flatMap(({ replicas, hosted: { ready }, ratio }) => [
+      {
+        what: `hosted control plane of ${replicas}, first write to /readyz`,
+        figure: word(ready, 1, " s"),
+        value: ready.median,
+        most: 15,
+        unit: " s",
+      },
+      {
+        what: `the same ÷ a dedicated control plane of ${replicas}`,
+        figure: word(ratio, 2, "×"),
+        value: ratio.median,
+        most: 0.5,
+        unit: "×",
+      },
+    ]),
     { what: "private memory of an idle member", figure: word(memory, 2, " GiB"), value: memory.median, most: 0.4, unit: " GiB" },
   ],
 
-  page: ({ hosted, dedicated }) =>
-    `Local clusters with one replica and no workers, in ${hosted.runs} alternating runs beside a management cluster whose nodes have the images. The clock starts when
-Terraform begins the slot, or the dedicated cluster's network or disk. It stops when \`/readyz\` answers through the cluster's load balancer: ${word(hosted, 1, " s")}
-hosted, ${word(dedicated, 1, " s")} dedicated. Memory is the anonymous and shared memory of all processes of the member, ${idleSeconds} s after the apply.`,
+  page: ({ comparisons, memory }) =>
+    `Local clusters without workers, in ${memory.runs} alternating runs beside a management cluster whose one worker has the images. The clock starts when
+Terraform begins the slot, or the dedicated cluster's network or disk. \`/readyz\` is asked through the cluster's load balancer. Of three hosted members, the
+first answers alone while the others join; three machines bootstrap etcd together. The apply ends when all replicas serve.
+
+${table(
+  ["Replicas", "Hosted, `/readyz`", "Dedicated, `/readyz`", "Hosted, apply", "Dedicated, apply"],
+  comparisons.map(({ replicas, hosted, dedicated }) => [
+    String(replicas),
+    ...[hosted.ready, dedicated.ready, hosted.applied, dedicated.applied].map((times) => word(times, 1, " s")),
+  ]),
+)}
+
+Memory is the anonymous and shared memory of all processes of an only member, ${idleSeconds} s after the apply.`,
 };
