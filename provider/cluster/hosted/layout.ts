@@ -50,7 +50,7 @@ export const memberPorts = {
 
 /** Paths on the agent's port. */
 export const agentPaths = {
-  /** 200 once all keys and configuration files are written. */
+  /** The liveness probe. The agent listens once all keys and configuration files are written. */
   keys: "/keys",
   /** 200 once etcd may start. */
   admitted: "/admitted",
