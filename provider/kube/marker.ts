@@ -1,7 +1,7 @@
 // The ConfigMap in which honest_barrier records that the cluster has become ready, or is being torn down.
 import type { CallOptions, KubeClient } from "./client.js";
 import { configMap, type KubeObject } from "./object.js";
-import { type Outcome, ok } from "./outcome.js";
+import { isNotFound, type Outcome, ok } from "./outcome.js";
 
 export interface Marker {
   readonly complete: boolean;
@@ -24,6 +24,18 @@ export function markerFrom(object: KubeObject | undefined): Marker {
     cni: data.cni ?? null,
     ...(data.hosted === "true" ? { hosted: true } : {}),
   };
+}
+
+const shardPrefix = "shard.";
+
+/** The shards that the cluster hosts. Every refresh reads the marker anyway, so other clusters pay no request for this. */
+export const shardsIn = (marker: KubeObject | undefined): readonly string[] =>
+  Object.keys(marker?.data ?? {}).flatMap((key) => (key.startsWith(shardPrefix) ? key.slice(shardPrefix.length) : []));
+
+/** A patch, whose keys `writeMarker` leaves alone. A management cluster from another tool has no marker, and gets none. */
+export async function markShard(client: KubeClient, shard: string, exists: boolean, options?: CallOptions): Promise<Outcome<unknown>> {
+  const patched = await client.patch(markerKey, { data: { [shardPrefix + shard]: exists ? "true" : null } }, options);
+  return !patched.ok && isNotFound(patched.failure) ? ok(undefined) : patched;
 }
 
 export async function readMarker(client: KubeClient, options?: CallOptions): Promise<Outcome<Marker>> {

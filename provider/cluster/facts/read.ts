@@ -2,7 +2,7 @@
 
 import type { KubeClient } from "../../kube/client.js";
 import { leaseFrom, leaseKey } from "../../kube/lease.js";
-import { markerFrom, markerKey } from "../../kube/marker.js";
+import { markerFrom, markerKey, shardsIn } from "../../kube/marker.js";
 import type { KubeObject } from "../../kube/object.js";
 import { type Outcome, ok } from "../../kube/outcome.js";
 import { readMemberNodes } from "../hosted/reports.js";
@@ -63,6 +63,7 @@ export async function readFacts(client: KubeClient, signal?: AbortSignal): Promi
 export function factsOf(snapshot: ClusterObjects): Facts {
   const lease = leaseFrom(snapshot.lease);
   const marker = markerFrom(snapshot.marker);
+  const shards = shardsIn(snapshot.marker);
   const number = freshReports(snapshot)[0]?.number ?? null;
   const since = (at: number): number => Math.max(0, Math.round((snapshot.at - at) / 1000));
   return {
@@ -70,6 +71,7 @@ export function factsOf(snapshot: ClusterObjects): Facts {
     born: true,
     complete: marker.complete,
     tornDown: marker.tornDown,
+    ...(shards.length === 0 ? {} : { shards }),
     windowOpen: true,
     lease: lease && {
       holder: lease.holder,

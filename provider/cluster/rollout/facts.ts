@@ -120,6 +120,8 @@ export interface Facts {
   readonly complete: boolean;
   /** honest_barrier has begun a teardown. */
   readonly tornDown: boolean;
+  /** The shards that the cluster hosts. Absent if there are none. */
+  readonly shards?: readonly string[];
   readonly windowOpen: boolean;
   /** When the closed window opens next, formatted for display: "2026-12-01T02:00Z (Tuesday 03:00 Europe/Berlin)". */
   readonly windowOpens?: string;

@@ -23,7 +23,7 @@ import type {
   StateResponse,
 } from "../../terraform/framework/resource.js";
 import { type ObjectValue, unknown } from "../../terraform/framework/value.js";
-import { managementOf, plannedTenantsRefusal, tenantsRefusal } from "../shard/tenants.js";
+import { managementOf, seenShards, tenantsRefusal } from "../shard/tenants.js";
 import { stagesOf } from "../shared/boot-stages.js";
 import { badTimeouts, text, timeoutMs } from "../shared/decode.js";
 import { badTimeout, capital, consoleHint, unreachableWarning } from "../shared/messages.js";
@@ -84,7 +84,7 @@ export const honestBarrier: Resource = {
       return {
         planned: null,
         private: { ...seen, how: "leave" },
-        diagnostics: prior ? await plannedTenantsRefusal(managementOf(prior), context) : [],
+        diagnostics: prior ? await tenantsRefusal(managementOf(prior, seen), "plan", context) : [],
       };
     const lost = [
       ...otherCasRefusal(prior, proposed),
@@ -128,7 +128,7 @@ export const honestBarrier: Resource = {
       core_version: core?.version ?? unknown,
       agent_sha256: core?.agentSha256 ?? unknown,
     };
-    return { planned, private: { ...versions }, diagnostics: [...parts.diagnostics, ...upgradeOffer(planned)] };
+    return { planned, private: { ...versions, ...seenShards(seen) }, diagnostics: [...parts.diagnostics, ...upgradeOffer(planned)] };
   },
 
   create: (request, context) => install(request, context, "create"),
@@ -162,7 +162,7 @@ export const honestBarrier: Resource = {
         ];
     return {
       state: { ...state, complete: complete && !tornDown },
-      private: { ...versions, ...seenMigration(facts.value.lease?.holder) },
+      private: { ...versions, ...seenMigration(facts.value.lease?.holder), ...seenShards(facts.value) },
       diagnostics,
     };
   },
@@ -172,8 +172,8 @@ export const honestBarrier: Resource = {
     if (marks.how !== "leave") return { state: null };
     const input = barrierInput(prior);
     if (prior.deletion_protection !== false) return { state: prior, diagnostics: [protectedError(input.cluster)] };
-    const tenants = await tenantsRefusal(managementOf(prior), "apply", context);
-    return tenants.ok && tenants.value.length > 0 ? { state: prior, diagnostics: tenants.value } : tearDown(prior, context);
+    const refused = await tenantsRefusal(managementOf(prior, marks), "apply", context);
+    return refused.length > 0 ? { state: prior, diagnostics: refused } : tearDown(prior, context);
   },
 
   importRefused: "Apply the configuration instead: honest_barrier detects a cluster that is already ready and changes nothing in it.",
@@ -261,7 +261,7 @@ async function install(
     ...(dns === null ? [] : [dnsNotReady(input, dns)]),
     ...partsNotReady.map((part) => partNotReady(input, part)),
   ];
-  return { state, private: { ...versions }, diagnostics };
+  return { state, private: { ...versions, ...seenShards(facts.ok ? facts.value : seen) }, diagnostics };
 }
 
 /** Until the first refresh after bootstrap, boot documents do not record it, and the bootstrap deadline may not have expired. */

@@ -22,7 +22,7 @@ import { logPath } from "../composite/log-file.js";
 import type { VendorFactory } from "../composite/session.js";
 import { inventoryOf, planWork, type WorkPlan, waitingNow, waitingWarning } from "../composite/work.js";
 import { caReplacementRefusal } from "../pki/replacement.js";
-import { leavingTenants, managementOf, plannedTenantsRefusal } from "../shard/tenants.js";
+import { leavingTenants, managementOf, tenantsRefusal } from "../shard/tenants.js";
 import { text } from "../shared/decode.js";
 import { planPartlyKnownCluster } from "./partial-plan.js";
 
@@ -49,8 +49,8 @@ export const protectedError = (prior: ObjectValue): Diagnostic =>
 async function destroyRefusal(prior: ObjectValue, context: Context): Promise<readonly Diagnostic[]> {
   if (isProtected(prior)) return [protectedError(prior)];
   leavingTenants(context).add(String(prior.name));
-  const barrier = inventoryOf(prior).barrier?.current?.attributes;
-  return barrier ? plannedTenantsRefusal(managementOf(barrier), context) : [];
+  const barrier = inventoryOf(prior).barrier?.current;
+  return barrier ? tenantsRefusal(managementOf(barrier.attributes, barrier.private), "plan", context) : [];
 }
 
 export async function planCluster({ prior, proposed }: PlanRequest, context: Context, makers: VendorFactory): Promise<PlanResponse> {

@@ -8,6 +8,7 @@ import { readShard } from "../../cluster/shard/settings.js";
 import { readApiPort, shardObjects, storageProblem } from "../../cluster/shard/shard-objects.js";
 import { targetIn } from "../../cluster/usage/attributes.js";
 import { isMeterCurrent, meterObjects, removeMeter } from "../../cluster/usage/deploy.js";
+import { markShard } from "../../kube/marker.js";
 import { keyOf } from "../../kube/object.js";
 import { describeFailure, type Failure, type Outcome, ok } from "../../kube/outcome.js";
 import { done, type PollResult, poll } from "../../kube/poll.js";
@@ -18,14 +19,20 @@ import { version } from "../../version.js";
 import { accessFrom } from "../shared/access.js";
 import { badTimeouts, isObject, text, texts, timeoutMs } from "../shared/decode.js";
 import { badTimeout, capital } from "../shared/messages.js";
+import { isLost, lostVariable } from "../shared/overrides.js";
 import { programText } from "../shared/programs.js";
 import { clusterClient, operationOptions } from "../shared/session.js";
 import { managementUnreadable, newerShardError } from "./messages.js";
 import { meteringProblems } from "./metering.js";
 import { settingsOf, shardSchema, shardTimeouts } from "./schema.js";
-import { changingShards, type Host, plannedTenantsRefusal, tenantsRefusal } from "./tenants.js";
+import { changingShards, type Host, tenantsRefusal } from "./tenants.js";
 
-const hostOf = (shard: ObjectValue): Host => ({ access: accessFrom(shard), shard: String(shard.name), subject: `Shard ${shard.name}` });
+const hostOf = (shard: ObjectValue): Host => ({
+  access: accessFrom(shard),
+  shard: String(shard.name),
+  knownShards: [String(shard.name)],
+  subject: `Shard ${shard.name}`,
+});
 
 const withOutputs = (shard: ObjectValue): ObjectValue => ({
   ...shard,
@@ -45,6 +52,8 @@ async function apply({ prior, planned }: ApplyRequest, context: Context, verb: "
     if (!port.ok) return port;
     if (stored.ok && stored.value && isNewerKit(stored.value.kit_version, version))
       return ok(done([newerShardError(name, stored.value.kit_version)]));
+    const marked = await markShard(client, name, true, call);
+    if (!marked.ok) return marked;
     const settings = settingsOf(planned, port.value);
     const meter = meterObjects(name, await programText("meter", context), targetIn(planned));
     for (const object of [...shardObjects(settings), ...meter]) {
@@ -86,7 +95,7 @@ export const honestShard: Resource = {
 
   async plan({ prior, proposed }, context) {
     const leaves = prior !== null && (proposed === null || proposed.name !== prior.name);
-    const diagnostics = leaves ? await plannedTenantsRefusal(hostOf(prior), context) : [];
+    const diagnostics = leaves ? await tenantsRefusal(hostOf(prior), "plan", context) : [];
     if (proposed === null) return { planned: null, diagnostics };
     const written = text(prior?.platform_version);
     if (written !== null && isNewerKit(written, version))
@@ -117,14 +126,11 @@ export const honestShard: Resource = {
   async delete({ prior }, context) {
     const [client, name] = [clusterClient(context, accessFrom(prior)), String(prior.name)];
     const refused = await tenantsRefusal(hostOf(prior), "apply", context);
-    // An unreachable API must not keep a broken management cluster from being destroyed.
-    if (!refused.ok && refused.failure.kind === "unreachable")
-      return {
-        state: null,
-        diagnostics: [warning("shard-left", `Shard ${name} was not removed`, `${capital(describeFailure(refused.failure))}.`)],
-      };
-    if (!refused.ok) return { state: prior, diagnostics: [failedError(prior, "delete", refused.failure)] };
-    if (refused.value.length > 0) return { state: prior, diagnostics: refused.value };
+    if (refused.length > 0) return { state: prior, diagnostics: refused };
+    if (isLost(name)) {
+      const detail = `${lostVariable} declared it lost, so its objects in the management cluster were not deleted.`;
+      return { state: null, diagnostics: [warning("shard-left", `Shard ${name} was not removed`, detail)] };
+    }
     const removed = await removeMeter(
       client,
       name,
@@ -135,7 +141,8 @@ export const honestShard: Resource = {
       const deleted = await client.delete(key, { signal: context.signal });
       if (!deleted.ok) return { state: prior, diagnostics: [failedError(prior, "delete", deleted.failure)] };
     }
-    return { state: null };
+    const unmarked = await markShard(client, name, false, { signal: context.signal });
+    return unmarked.ok ? { state: null } : { state: prior, diagnostics: [failedError(prior, "delete", unmarked.failure)] };
   },
 
   importRefused: "Apply the configuration instead: honest_shard takes over an existing shard of its name, with its clusters.",

@@ -1,12 +1,15 @@
 // Refuses to destroy a shard or a management cluster that hosts control planes.
+import { record } from "../../cluster/facts/node-status.js";
 import { list } from "../../cluster/rollout/name-list.js";
 import { listClaims } from "../../cluster/shard/slots.js";
 import type { Access } from "../../kube/access.js";
-import { type Outcome, ok } from "../../kube/outcome.js";
+import { describeFailure, type Failure } from "../../kube/outcome.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
-import type { Context } from "../../terraform/framework/resource.js";
+import type { Context, Private } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { accessFrom } from "../shared/access.js";
+import { capital } from "../shared/messages.js";
+import { isLost, lostVariable } from "../shared/overrides.js";
 import { clusterClient } from "../shared/session.js";
 
 /** Names of the clusters whose slots this plan deletes. Terraform plans that before the destroy of what they depend on. */
@@ -19,39 +22,48 @@ export interface Host {
   readonly access: Access;
   /** null: all shards of the management cluster. */
   readonly shard: string | null;
+  /** Its shards according to the Terraform state. */
+  readonly knownShards: readonly string[];
   /** "Shard eu-1", "Cluster management" */
   readonly subject: string;
 }
 
-/** A cluster as the host of all its shards, from its honest_barrier. */
-export const managementOf = (barrier: ObjectValue): Host => ({
+/** The private state in which honest_barrier keeps its cluster's shards, for a destroy that cannot reach the API. */
+export function seenShards(from: unknown): Private {
+  const { shards } = record(from);
+  return Array.isArray(shards) ? { shards } : {};
+}
+
+/** A cluster as the host of all its shards, from its honest_barrier and that resource's private state. */
+export const managementOf = (barrier: ObjectValue, seen: unknown): Host => ({
   access: accessFrom(barrier),
   shard: null,
+  knownShards: (seenShards(seen).shards ?? []) as readonly string[],
   subject: `Cluster ${barrier.cluster}`,
 });
 
-/** The refusal, if it has tenants. A plan does not count those that it deletes too. */
-export async function tenantsRefusal(
-  { access, shard, subject }: Host,
-  phase: "plan" | "apply",
-  context: Context,
-): Promise<Outcome<readonly Diagnostic[]>> {
+const unknownTenantsError = ({ access, knownShards, subject }: Host, failure: Failure): Diagnostic =>
+  error(
+    "shard-tenants-unknown",
+    `${subject} may still host control planes`,
+    `${capital(describeFailure(failure))}. Hosted control planes keep serving without that API, so it was not deleted. Run this again when ${access.endpoint} answers. ` +
+      `If the management cluster is lost for good, set ${lostVariable}=${knownShards.join(",")} for one run.`,
+  );
+
+/** The refusal, if it has tenants or may have some. A plan does not count those that it deletes too. */
+export async function tenantsRefusal(host: Host, phase: "plan" | "apply", context: Context): Promise<readonly Diagnostic[]> {
+  const { access, shard, knownShards, subject } = host;
   const claims = await listClaims(clusterClient(context, access), shard, { signal: context.signal, timeoutMs: 5_000 });
-  if (!claims.ok) return claims;
+  // A broken cluster without shards must stay easy to destroy.
+  if (!claims.ok) return knownShards.every((name) => isLost(name)) ? [] : [unknownTenantsError(host, claims.failure)];
   const names = claims.value.map(({ cluster }) => cluster).filter((name) => phase === "apply" || !leavingTenants(context).has(name));
-  if (names.length === 0) return ok([]);
-  return ok([
+  if (names.length === 0) return [];
+  return [
     error(
       "shard-has-tenants",
       `${subject} still hosts control planes`,
       `The control planes of ${list([...new Set(names)])} run in it and would be lost, so it was not deleted. Destroy these clusters or migrate them first. ` +
         "If the Terraform state of one is lost, delete its namespace and its claim, which this lists: kubectl get configmaps -A -l honest-paas.dev/slot --show-labels",
     ),
-  ]);
-}
-
-/** For a plan, which must not depend on the API being reachable. The delete checks again. */
-export async function plannedTenantsRefusal(host: Host, context: Context): Promise<readonly Diagnostic[]> {
-  const found = await tenantsRefusal(host, "plan", context);
-  return found.ok ? found.value : [];
+  ];
 }

@@ -1,6 +1,6 @@
 // Overrides that an operator sets for one run. They are environment variables because Delete receives no configuration.
 
-/** Comma-separated names of nodes that are permanently lost. */
+/** Comma-separated names of nodes or shards that are permanently lost. */
 export const lostVariable = "HONEST_PAAS_LOST";
 /** Comma-separated names of clusters that may upgrade without an etcd snapshot. */
 export const noSnapshotVariable = "HONEST_PAAS_NO_SNAPSHOT";
