@@ -176,7 +176,7 @@ export async function leftovers(cluster: string): Promise<readonly string[]> {
   }
   for (const device of readdirSync("/sys/block").filter((d) => d.startsWith("loop"))) {
     const backing = `/sys/block/${device}/loop/backing_file`;
-    if (existsSync(backing) && readFileSync(backing, "utf8").includes(`/${cluster}`)) rows.push(`loop device ${device}`);
+    if (existsSync(backing) && readFileSync(backing, "utf8").includes(`/${cluster}.`)) rows.push(`loop device ${device}`);
   }
   return rows;
 }
