@@ -33,7 +33,7 @@ describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluste
     const written = await writer.stop();
     console.log(written);
     expect(await nodes()).not.toContain(drained);
-    expect(written).toMatchObject({ lost: [], failedTwice: 0 });
+    expect(written).toMatchObject({ lost: [], failures: 0 });
     await management.cluster.kubectl("uncordon", drained);
   });
 
