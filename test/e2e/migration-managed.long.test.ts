@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Access } from "../../provider/kube/access.js";
 import { type HclProject, hclProject } from "../support/hcl-project.js";
-import { type Management, managementCluster, weighWorkers } from "../support/hosted/management.js";
+import { type Management, managementCluster, secondManagementCluster, weighWorkers } from "../support/hosted/management.js";
 import { underLoad } from "../support/hosted/migration.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { must } from "../support/user-project.js";
@@ -10,6 +10,8 @@ import { must } from "../support/user-project.js";
 const name = "e2e-move-hcl";
 let management: Management;
 let shard: TestShard;
+let second: Management;
+let secondShard: TestShard;
 let project: HclProject;
 let controlPlane = "control_plane = { replicas = 1 }";
 
@@ -17,6 +19,9 @@ beforeAll(async () => {
   management = await managementCluster();
   await weighWorkers(management, 3);
   shard = await shardIn(management, "move-hcl");
+  second = await secondManagementCluster();
+  await weighWorkers(second, 3);
+  secondShard = await shardIn(second, "move-far");
   project = await hclProject(name);
   project.change("scaling_config = { desired_size = 1 }\n  labels", "scaling_config = { desired_size = 0 }\n  labels");
   await project.go();
@@ -26,6 +31,8 @@ afterAll(async () => {
   await project?.close();
   await shard?.close();
   await management?.close();
+  await secondShard?.close();
+  await second?.close();
 });
 
 /** JSON is an HCL expression. */
@@ -47,6 +54,7 @@ async function applied(): Promise<string> {
   return output;
 }
 
+const namespacesOf = ({ cluster }: Management): Promise<string> => cluster.kubectl("get", "namespaces", "-o", "name");
 const nodes = async (): Promise<string> => (await project.nodes()).map(({ metadata }) => metadata.name).join(" ");
 
 it("migrates to a shard by the steps of its plan, and move may stay in the configuration", async () => {
@@ -57,11 +65,18 @@ it("migrates to a shard by the steps of its plan, and move may stay in the confi
   expect(await nodes()).not.toContain("-cp-a");
 }, 1_200_000);
 
+it("migrates to a shard of another management cluster, and frees its slot", async () => {
+  want({ mode: "hosted", hosted: { shard: secondShard.input }, move: { from: "hosted", shard: shard.input } });
+  expect(await applied()).toContain(`${name}-move-far-a: joins etcd as a learner`);
+  expect(await namespacesOf(second)).toContain(name);
+  expect(await namespacesOf(management)).not.toContain(name);
+}, 1_200_000);
+
 it("migrates back, and frees its slot", async () => {
-  want({ mode: "dedicated", hosted: { shard: shard.input }, move: { from: "hosted" } });
+  want({ mode: "dedicated", hosted: { shard: secondShard.input }, move: { from: "hosted" } });
   await applied();
   expect(await nodes()).toContain(`${name}-cp-a`);
-  expect(await management.cluster.kubectl("get", "namespaces", "-o", "name")).not.toContain(name);
+  expect(await namespacesOf(second)).not.toContain(name);
   want({});
   await applied();
 }, 1_200_000);

@@ -25,10 +25,16 @@ interface State {
 }
 
 /** `workers`: for a cluster that does not exist yet. */
-export async function managementCluster(workers = 1): Promise<Management> {
+export function managementCluster(workers = 1): Promise<Management> {
   const kept = process.env.HONEST_MANAGEMENT;
-  const cluster = workloadCluster(kept ? basename(kept) : "e2e-management", kept);
-  const cidr = kept ? "10.97.0.0/24" : "10.97.1.0/24";
+  return kept ? open(basename(kept), "10.97.0.0/24", workers, kept) : open("e2e-management", "10.97.1.0/24", workers);
+}
+
+/** In a network that has no route to the first one's. It is never kept. */
+export const secondManagementCluster = (): Promise<Management> => open("e2e-management2", "10.97.3.0/24", 1);
+
+async function open(name: string, cidr: string, workers: number, kept?: string): Promise<Management> {
+  const cluster = workloadCluster(name, kept);
   const kubeconfig = join(cluster.project.dir, "kubeconfig");
   if (!existsSync(kubeconfig)) {
     await cluster.change({
