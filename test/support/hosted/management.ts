@@ -30,7 +30,7 @@ export function managementCluster(workers = 1): Promise<Management> {
   return kept ? open(basename(kept), "10.97.0.0/24", workers, kept) : open("e2e-management", "10.97.1.0/24", workers);
 }
 
-/** In a network that has no route to the first one's. It is never kept. */
+/** In a network of its own. It is never kept. */
 export const secondManagementCluster = (): Promise<Management> => open("e2e-management2", "10.97.3.0/24", 1);
 
 async function open(name: string, cidr: string, workers: number, kept?: string): Promise<Management> {
