@@ -8,13 +8,18 @@ export interface NullProvider {
   readonly events: string[];
 }
 
+/** "machine demo-cp-a" */
+export function blockName(state: Readonly<Record<string, unknown>>): string {
+  const triggers = (state.triggers ?? {}) as Readonly<Record<string, string>>;
+  const spec = triggers.spec === undefined ? undefined : (JSON.parse(triggers.spec) as { name: string });
+  return `${triggers.kind} ${triggers.name ?? spec?.name ?? triggers.cluster}`;
+}
+
 export function nullProvider(): NullProvider {
   const events: string[] = [];
   let next = 0;
   const log = (verb: string, state: ObjectValue): void => {
-    const triggers = (state.triggers ?? {}) as Readonly<Record<string, string>>;
-    const spec = triggers.spec === undefined ? undefined : (JSON.parse(triggers.spec) as { name: string });
-    events.push(`${verb} ${triggers.kind} ${triggers.name ?? spec?.name ?? triggers.cluster}`);
+    events.push(`${verb} ${blockName(state)}`);
   };
   const resource: Resource = {
     name: "null_resource",

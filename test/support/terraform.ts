@@ -36,6 +36,8 @@ export interface StateResource {
   readonly type: string;
   readonly name: string;
   readonly tainted?: boolean;
+  /** Addresses, including indirect dependencies. */
+  readonly depends_on?: readonly string[];
   readonly values: Record<string, unknown>;
 }
 

@@ -74,13 +74,14 @@ describe("a cluster on Hetzner Cloud", () => {
     const workers = (await w.resources()).filter((r) => r.type === "hcloud_server" && /group_/.test(r.address)).map((r) => r.values.name);
     expect(new Set(workers).size).toBe(4);
     for (const name of workers) expect(name).toMatch(/^demo-(web|batch)-(fsn1|nbg1)-\d-[0-9a-f]{5}$/);
+    const attachment = (await w.resources()).find(({ type, name }) => type === "hcloud_volume_attachment" && name.includes("cp_a_"));
     await w.destroy();
     expect([...world.objects.keys()]).toEqual([]);
     expect(events[0]).toMatch(/^delete honest_barrier/);
     order(
       events,
       "delete honest_node demo-cp-a",
-      /^delete hcloud_volume_attachment/,
+      `delete hcloud_volume_attachment ${attachment?.values.id}`,
       "delete hcloud_server demo-cp-a",
       "delete hcloud_network demo",
     );

@@ -3,9 +3,10 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { ClusterProps } from "../../../constructs/index.js";
 import type { NodeGroupProps } from "../../../constructs/spec/gen/spec.js";
-import { nullProvider } from "../../support/null-provider.js";
+import { blockName, nullProvider } from "../../support/null-provider.js";
 import { synth } from "../../support/synth.js";
 import { type Workspace, workspace } from "../../support/terraform.js";
+import { order } from "../clouds/fixture.js";
 
 const open: Workspace[] = [];
 afterEach(async () => {
@@ -30,11 +31,6 @@ async function start(props: Partial<ClusterProps>, sizes: Readonly<Record<string
 }
 
 const three = { controlPlane: { replicas: 3, zones: ["a", "b", "c"] } } as const;
-const order = (events: readonly string[], ...wanted: readonly string[]): void => {
-  const places = wanted.map((event) => events.indexOf(event));
-  expect(places, `${wanted.join(", ")} in\n${events.join("\n")}`).toEqual([...places].sort((a, b) => a - b));
-  expect(places).not.toContain(-1);
-};
 const actions = async (w: Workspace, args: readonly string[] = []): Promise<ReadonlyMap<string, readonly string[]>> =>
   new Map(
     ((await w.plan([...args])).json.resource_changes ?? [])
@@ -45,19 +41,29 @@ const actions = async (w: Workspace, args: readonly string[] = []): Promise<Read
 describe("a cluster's lifecycle", () => {
   it("creates the barrier last and deletes it first, and deletes the load balancer and network after the control plane", async () => {
     const { w, events, made } = await start(three, { web: 2 });
-    expect(made.at(-1)).toBe("create barrier demo");
-    order(made, "create network demo", "create balancer demo-api", "create node demo-cp-a", "create barrier demo");
+    const resources = await w.resources();
+    const names = new Map(resources.map(({ address, values }) => [address, blockName(values)]));
     await w.destroy();
-    expect(events[0]).toBe("delete barrier demo");
-    for (const letter of ["a", "b", "c"])
-      order(
-        events,
-        `delete node demo-cp-${letter}`,
-        `delete machine demo-cp-${letter}`,
-        `delete disk demo-cp-${letter}-etcd`,
-        "delete network demo",
-      );
-    order(events, "delete node demo-cp-a", "delete balancer demo-api");
+    // Terraform runs unrelated resources in parallel, so without the dependency an order could hold by chance.
+    const expectDependency = (dependent: string, dependency: string): void => {
+      const addresses = resources.find(({ values }) => blockName(values) === dependent)?.depends_on ?? [];
+      expect
+        .soft(
+          addresses.map((address) => names.get(address)),
+          `dependencies of ${dependent}`,
+        )
+        .toContain(dependency);
+      order(made, `create ${dependency}`, `create ${dependent}`);
+      order(events, `delete ${dependent}`, `delete ${dependency}`);
+    };
+    for (const name of names.values()) if (name !== "barrier demo") expectDependency("barrier demo", name);
+    expectDependency("balancer demo-api", "network demo");
+    for (const name of ["demo-cp-a", "demo-cp-b", "demo-cp-c"]) {
+      expectDependency(`node ${name}`, "balancer demo-api");
+      expectDependency(`node ${name}`, `machine ${name}`);
+      expectDependency(`machine ${name}`, `disk ${name}-etcd`);
+      expectDependency(`machine ${name}`, "network demo");
+    }
     expect(await w.resources()).toEqual([]);
   });
 
