@@ -38,6 +38,12 @@ export async function markShard(client: KubeClient, shard: string, exists: boole
   return !patched.ok && isNotFound(patched.failure) ? ok(undefined) : patched;
 }
 
+/** Whether `markShard` has nothing to add. */
+export async function isShardMarked(client: KubeClient, shard: string, options?: CallOptions): Promise<Outcome<boolean>> {
+  const found = await client.get(markerKey, options);
+  return found.ok ? ok(found.value === undefined || shardsIn(found.value).includes(shard)) : found;
+}
+
 export async function readMarker(client: KubeClient, options?: CallOptions): Promise<Outcome<Marker>> {
   const found = await client.get(markerKey, options);
   return found.ok ? ok(markerFrom(found.value)) : found;

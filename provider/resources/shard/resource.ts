@@ -8,7 +8,7 @@ import { readShard } from "../../cluster/shard/settings.js";
 import { readApiPort, shardObjects, storageProblem } from "../../cluster/shard/shard-objects.js";
 import { targetIn } from "../../cluster/usage/attributes.js";
 import { isMeterCurrent, meterObjects, removeMeter } from "../../cluster/usage/deploy.js";
-import { markShard } from "../../kube/marker.js";
+import { isShardMarked, markShard } from "../../kube/marker.js";
 import { keyOf } from "../../kube/object.js";
 import { describeFailure, type Failure, type Outcome, ok } from "../../kube/outcome.js";
 import { done, type PollResult, poll } from "../../kube/poll.js";
@@ -110,16 +110,17 @@ export const honestShard: Resource = {
 
   async read({ state }, context) {
     const [access, name] = [accessFrom(state), String(state.name)];
-    const stored = await readShard(clusterClient(context, access), name, { signal: context.signal, timeoutMs: 5_000 });
+    const [client, call] = [clusterClient(context, access), { signal: context.signal, timeoutMs: 5_000 }];
+    const stored = await readShard(client, name, call);
     if (!stored.ok && stored.failure.kind !== "status")
       return { state, diagnostics: [managementUnreadable(name, access.endpoint, stored.failure)] };
     const found = stored.ok ? stored.value : undefined;
-    const meter = await isMeterCurrent(clusterClient(context, access), name, await programText("meter", context), {
-      signal: context.signal,
-      timeoutMs: 5_000,
-    });
+    const meter = await isMeterCurrent(client, name, await programText("meter", context), call);
     if (!meter.ok) return { state, diagnostics: [managementUnreadable(name, access.endpoint, meter.failure)] };
-    const inSync = meter.value && found !== undefined && canonicalJson(found) === canonicalJson(settingsOf(state, found.api_port));
+    const marked = await isShardMarked(client, name, call);
+    if (!marked.ok) return { state, diagnostics: [managementUnreadable(name, access.endpoint, marked.failure)] };
+    const inSync =
+      meter.value && marked.value && found !== undefined && canonicalJson(found) === canonicalJson(settingsOf(state, found.api_port));
     return { state: { ...state, in_sync: inSync, platform_version: found?.kit_version ?? state.platform_version ?? null } };
   },
 

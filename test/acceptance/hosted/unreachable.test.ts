@@ -1,6 +1,6 @@
 // Hosted control planes keep serving while the management API is down or out of reach, so a destroy must not take that for "no tenants".
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { writeMarker } from "../../../provider/kube/marker.js";
+import { markShard, writeMarker } from "../../../provider/kube/marker.js";
 import { honestBarrier } from "../../../provider/resources/barrier/resource.js";
 import { honestShard } from "../../../provider/resources/shard/resource.js";
 import { fillDefaults } from "../../../provider/terraform/framework/plan.js";
@@ -40,6 +40,15 @@ beforeAll(async () => {
 });
 afterEach(() => vi.unstubAllEnvs());
 afterAll(() => server.close());
+
+it("reports a shard as out of sync while the cluster's marker does not list it", async () => {
+  const isInSync = async () => (await honestShard.read({ state: shard, private: {} }, testContext())).state?.in_sync;
+  expect(await isInSync()).toBe(true);
+  await succeeded(markShard(server.client, "eu", false));
+  const withoutKey = await isInSync();
+  await honestShard.update?.({ prior: shard, config: shard, planned: shard, private: {} }, testContext());
+  expect([withoutKey, await isInSync()]).toEqual([false, true]);
+});
 
 describe.each([
   ["a shard", () => destroyInOutage(honestShard, shard, {})],
