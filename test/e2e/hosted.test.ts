@@ -2,6 +2,8 @@
 // HONEST_KEEP names a folder that keeps the shard and the tenant for the next run; both are named after it.
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { componentImages } from "../../constructs/spec/component-images.js";
+import { on } from "../support/control-plane-cluster.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { bootstrap } from "./hosted/bootstrap.js";
@@ -50,6 +52,13 @@ afterAll(async () => {
 });
 
 for (const [title, scenario] of chosen) describe(title, () => scenario.tests(hosting));
+
+it("has the members' images unpacked on a management node that never ran one", async () => {
+  const listed = await on(`${management.cluster.name}-cp-a`, "ctr", "-n", "k8s.io", "images", "check");
+  // The last column is UNPACKED.
+  const unpacked = [...listed.matchAll(/^(\S+) .* true *$/gm)].map(([, reference]) => reference);
+  for (const image of ["python", "etcd", "konnectivity-server"] as const) expect(unpacked).toContain(componentImages[image]);
+});
 
 it("refuses to destroy the shard or the management cluster while they host a control plane", async () => {
   // A kept management cluster may have an older provider.

@@ -16,10 +16,13 @@ const parent = "/var/lib/honest-local";
 const inbox = `${parent}/import`;
 const script = "/usr/lib/honest-local/import-images";
 
-/** Where the tar given to `storeImage` must hold the archive, relative to "/". */
-export const archivePath = (reference: string): string => `${inbox.slice(1)}/${digestOf(reference)}.tar`;
+/**
+ * Where the tar given to `storeImage` must hold the archive, relative to "/". With `unpack`, machines unpack the image at import, as a pull
+ * does. Otherwise containerd does that for its first container, so a machine pays only for what it runs.
+ */
+export const archivePath = (reference: string, unpack: boolean): string =>
+  `${inbox.slice(1)}/${digestOf(reference)}${unpack ? ".unpack" : ""}.tar`;
 
-// containerd unpacks an image when its first container starts, so a machine pays only for what it runs.
 const importFiles: readonly FileEntry[] = [
   {
     path: script,
@@ -31,7 +34,8 @@ flock 9
 code=0
 for archive in ${inbox}/*.tar; do
   [ -e "$archive" ] || continue
-  if ctr -n k8s.io images import --local --no-unpack "$archive"; then rm "$archive"; else code=1; fi
+  case $archive in *.unpack.tar) lazy= ;; *) lazy=--no-unpack ;; esac
+  if ctr -n k8s.io images import --local $lazy "$archive"; then rm "$archive"; else code=1; fi
 done
 exit $code
 `,

@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { componentImages } from "../../../constructs/spec/component-images.js";
 import type { Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import { archivePath, type StoredImage, storeImage } from "../../clouds/local/image-store.js";
@@ -13,6 +14,9 @@ import { imageArchive } from "../../mirror/image-archive.js";
 import { tarOf } from "../../mirror/tar.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { text } from "../shared/decode.js";
+
+/** Unpacked in advance: a hosted control plane of one member is down until its pod has started on the next node. */
+const memberImages: readonly string[] = [componentImages.python, componentImages.etcd, componentImages["konnectivity-server"]];
 
 async function archiveOf(engine: Engine, reference: string, root: string, context: Context): Promise<Readable> {
   if (await engine.imageExists(reference)) return (await engine.call(`/images/${encodeURI(reference)}/get`, { headTimeoutMs: 0 })).stream();
@@ -39,7 +43,8 @@ export async function fetchAndStore(engine: Engine, cluster: string, reference: 
   try {
     const from = join(work, "image.tar");
     await pipeline(archive, createWriteStream(from));
-    return await storeImage(engine, cluster, reference, tarOf([{ from, to: archivePath(reference), mode: 0o644 }]));
+    const to = archivePath(reference, memberImages.includes(reference));
+    return await storeImage(engine, cluster, reference, tarOf([{ from, to, mode: 0o644 }]));
   } finally {
     await rm(work, { recursive: true, force: true });
   }
