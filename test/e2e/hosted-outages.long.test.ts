@@ -7,6 +7,8 @@ import { type Management, managementCluster } from "../support/hosted/management
 import { type Members, membersIn, patiently } from "../support/hosted/members.js";
 import { must } from "../support/user-project.js";
 
+const isVoting = 'import urllib.request as r; print(r.urlopen("http://127.0.0.1:2381/readyz").status)';
+
 describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluster", () => {
   let management: Management;
   let members: Members;
@@ -53,7 +55,6 @@ describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluste
         await on(worker, "crictl", "stop", "--timeout=30", before);
         await expect.poll(() => running(name), patiently).toMatch(new RegExp(`^(?!${before})\\w+$`));
       }
-      const isVoting = 'import urllib.request as r; print(r.urlopen("http://127.0.0.1:2381/readyz").status)';
       const ask = async () => on(worker, "crictl", "exec", await running("agent"), "python3", "-c", isVoting).catch(String);
       await expect.poll(ask, patiently).toMatch(/^200/);
       const confirmed = writer.confirmed();
@@ -65,6 +66,27 @@ describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluste
     console.log(written);
     expect(written.lost).toEqual([]);
     await members.whole(3);
+  });
+
+  it("keeps its members running while the only gateway is down, and serves again when it is back", async () => {
+    const [gateway, worker] = [`${management.cluster.name}-cp-a`, (await nodes())[0] ?? ""];
+    const running = async (name: string) => (await on(worker, "crictl", "ps", "-q", "--name", `^(${name})$`)).trim().split("\n").sort();
+    const before = await running("etcd|kube-apiserver");
+    const writer = startWriter(members.client, "writer", 250);
+    await expect.poll(() => writer.confirmed(), patiently).toBeGreaterThan(0);
+    await must(run("docker", ["stop", "-t", "0", gateway]));
+    try {
+      expect(await members.client.list("v1", "Namespace", { timeoutMs: 10_000 })).toMatchObject({ ok: false });
+      for (const agent of await running("agent"))
+        expect(await on(worker, "crictl", "exec", agent, "python3", "-c", isVoting)).toMatch(/^200/);
+    } finally {
+      await must(run("docker", ["start", gateway]));
+    }
+    const confirmed = writer.confirmed();
+    await expect.poll(() => writer.confirmed(), patiently).toBeGreaterThan(confirmed + 20);
+    await members.whole(3);
+    expect((await writer.stop()).lost).toEqual([]);
+    expect(await running("etcd|kube-apiserver")).toEqual(before);
   });
 
   it("starts all members again after their nodes reboot, and keeps every write", async () => {
