@@ -9,7 +9,7 @@ import { removeContainer } from "./container-remove.js";
 import type { Core } from "./core.js";
 import { EngineError, hasStatus, refused } from "./error.js";
 import { execIn } from "./exec.js";
-import { type Listener, parseHaproxy, renderHaproxy } from "./haproxy-config.js";
+import { type Listener, parseHaproxy, renderHaproxy, renderServerState, serverStateFile } from "./haproxy-config.js";
 import { filterOf, idLabel, isOurs, type Labels, labelsOf, nameConflict, nameLabel } from "./labels.js";
 import { machineConsole } from "./logs.js";
 import { containerNameOf } from "./names.js";
@@ -50,9 +50,10 @@ const nextConfigFile = "/etc/honest-local/haproxy.next.cfg";
 const claimFile = "/etc/honest-local/claimed";
 const edgeName = (container: string): string => `${container}-public`;
 
-const configFiles = (path: string, listener: Listener) => [
+const configFiles = (path: string, listener: Listener, before = listener.backends) => [
   { path: "/etc/honest-local", folder: true as const },
   { path, content: renderHaproxy(listener) },
+  { path: serverStateFile, content: renderServerState(listener, before) },
 ];
 
 async function ensureEdge(core: Core, spec: BalancerSpec, container: string): Promise<string> {
@@ -241,7 +242,7 @@ async function mustRead(core: Core, cluster: string, id: string): Promise<Balanc
 }
 
 /** Validates the new configuration, then reloads HAProxy without dropping connections. */
-async function reload(core: Core, container: string, listener: Listener): Promise<void> {
+async function reload(core: Core, { container, backends }: Balancer, listener: Listener): Promise<void> {
   await putFiles(core, container, configFiles(nextConfigFile, listener));
   const checked = await execIn(core, container, ["haproxy", "-c", "-f", nextConfigFile]);
   if (checked.code !== 0)
@@ -251,7 +252,7 @@ async function reload(core: Core, container: string, listener: Listener): Promis
       (checked.stderr || checked.stdout).trim(),
       "Check that each backend has the form address:port and that its name contains only letters, digits, dots and dashes.",
     );
-  await putFiles(core, container, configFiles(configFile, listener));
+  await putFiles(core, container, configFiles(configFile, listener, backends));
   await (await core.call(`/containers/${container}/kill`, { method: "POST", query: { signal: "SIGUSR2" } })).bytes();
 }
 
@@ -266,7 +267,7 @@ export async function updateBalancer(core: Core, spec: BalancerSpec, id: string)
   }
   const before = (now.otherNetworkIds ?? []).filter((network) => network !== spec.networkId);
   await setNetworks(core, now.container, spec.otherNetworkIds ?? [], before);
-  if (now.running) await reload(core, now.container, spec);
+  if (now.running) await reload(core, now, spec);
   else {
     const paused = (await find(core, spec.cluster, id))?.State.Paused === true;
     if (paused) await (await core.call(`/containers/${now.container}/unpause`, { method: "POST" })).bytes();
@@ -278,7 +279,7 @@ export async function updateBalancer(core: Core, spec: BalancerSpec, id: string)
         throw isPortTaken(cause) ? await portTaken(core, spec.publishedAddress, port, cause) : cause;
       }
     }
-    if (paused) await reload(core, now.container, spec);
+    if (paused) await reload(core, now, spec);
   }
   return mustRead(core, spec.cluster, id);
 }

@@ -14,6 +14,8 @@ export interface Listener extends TcpListener {
   readonly otherNetworkIds?: readonly string[];
 }
 
+export const serverStateFile = "/etc/honest-local/haproxy.state";
+
 const sorted = (backends: Listener["backends"]): readonly (readonly [string, string])[] =>
   Object.entries(backends).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 
@@ -34,6 +36,7 @@ global
   log stdout format raw local0 notice
   maxconn 4096
   stats socket /run/haproxy.sock mode 600 level admin
+  server-state-file ${serverStateFile}
   # A process that a reload has replaced may keep its connections for so long.
   hard-stop-after 1h
 
@@ -57,6 +60,7 @@ frontend api
 
 backend api
   balance roundrobin
+  load-server-state-from-file global
   option httpchk GET /readyz
   http-check expect status 200
   default-server inter 1s fall 2 rise 1 downinter 250ms on-marked-down shutdown-sessions
@@ -64,6 +68,18 @@ ${servers.join("\n")}
 ${Object.entries(listeners ?? {})
   .map(tcpSection)
   .join("")}`;
+}
+
+/**
+ * HAProxy takes a server for up until its first check fails, and a connection to a machine that does not exist yet waits a second. This
+ * state file starts the backends that `before` lacks as down. The keyword for that, init-state, needs HAProxy 3.1.
+ */
+export function renderServerState({ backends }: Listener, before: Listener["backends"]): string {
+  // The columns of "show servers state", format 1: stopped, weight 1, checks enabled. A line's port overrides the configured one.
+  const lines = sorted(backends)
+    .filter(([, address]) => !Object.values(before).includes(address))
+    .map(([name, address]) => `0 api 0 ${name} - 0 0 1 1 0 1 0 0 6 0 0 0 - ${address.split(":").at(-1)} -\n`);
+  return `1\n${lines.join("")}`;
 }
 
 /** null if renderHaproxy did not write the text. */

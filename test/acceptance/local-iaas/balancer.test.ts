@@ -1,6 +1,7 @@
 // The load balancer under a real terraform: a real HAProxy in front of TLS servers inside machines.
 import { once } from "node:events";
 import { createServer } from "node:net";
+import { setTimeout as pause } from "node:timers/promises";
 import { connect as tlsConnect } from "node:tls";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { execIn } from "../../../provider/clouds/local/exec.js";
@@ -21,6 +22,11 @@ class H(http.server.BaseHTTPRequestHandler):
 s = http.server.ThreadingHTTPServer(("", 6443), H)
 c = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER); c.load_cert_chain("/root/c", "/root/k")
 s.socket = c.wrap_socket(s.socket, server_side=True); s.serve_forever()
+`;
+
+const showStat = `
+import socket
+s = socket.socket(socket.AF_UNIX); s.connect("/run/haproxy.sock"); s.sendall(b"show stat\\n"); print(s.makefile().read())
 `;
 
 /** Name of the machine that answers at the published port; null when none does. */
@@ -88,6 +94,21 @@ describe.skipIf(reason !== null)(`balancer${reason ? ` (skipped: ${reason})` : "
     expect(closed).toBe(false);
     open.destroy();
     expect(await portOf()).toBe(port);
+  });
+
+  it("sends nothing to an added backend whose machine does not exist yet", async () => {
+    const port = await portOf();
+    let isApplied = false;
+    const absent = { "absent-a": "10.212.2.21:6443", "absent-b": "10.212.2.22:6443", "absent-c": "10.212.2.23:6443" };
+    const applying = lab.apply(parts({ backends: { ...both, ...absent } })).finally(() => (isApplied = true));
+    while (!isApplied) await Promise.all([ask(port), pause(100)]);
+    await applying;
+    const timesChosen = async () => {
+      const { stdout } = await lab.engine.execIn(`${lab.cluster}-api`, ["python3", "-c", showStat]);
+      const [header = [], ...rows] = stdout.split("\n").map((line) => line.split(","));
+      return rows.filter(([, name = ""]) => name in absent).map((row) => row[header.indexOf("lbtot")]);
+    };
+    await expect.poll(timesChosen, { timeout: 20_000 }).toEqual(["0", "0", "0"]);
   });
 
   it("skips a backend that is down", async () => {
