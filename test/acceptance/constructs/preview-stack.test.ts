@@ -56,7 +56,9 @@ describe("a cluster's lifecycle", () => {
       order(made, `create ${dependency}`, `create ${dependent}`);
       order(events, `delete ${dependent}`, `delete ${dependency}`);
     };
-    for (const name of names.values()) if (name !== "barrier demo") expectDependency("barrier demo", name);
+    expect(resources.find(({ values }) => blockName(values) === "barrier demo")?.depends_on).toHaveLength(resources.length - 1);
+    expect(made.at(-1)).toBe("create barrier demo");
+    expect(events[0]).toBe("delete barrier demo");
     expectDependency("balancer demo-api", "network demo");
     for (const name of ["demo-cp-a", "demo-cp-b", "demo-cp-c"]) {
       expectDependency(`node ${name}`, "balancer demo-api");
