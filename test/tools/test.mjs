@@ -1,5 +1,5 @@
 // Runs test tiers by name: the projects of vitest.config.ts, "python" and "python-integration". Each writes a report to
-// HONEST_REPORTS, which sum-reports.mjs adds up. Arguments with a "/" or a leading "-" go to vitest.
+// HONEST_REPORTS, which sum-reports.mjs adds up. Everything from the first path or flag on goes to vitest.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync } from "node:fs";
@@ -10,9 +10,10 @@ const root = resolve(dirname(fileURLToPath(import.meta.url)), "../..");
 const reports = resolve(root, process.env.HONEST_REPORTS ?? "coverage/reports");
 mkdirSync(reports, { recursive: true });
 
-const forVitest = (word) => word.startsWith("-") || word.includes("/");
-const tiers = process.argv.slice(2).filter((word) => !forVitest(word));
-const rest = process.argv.slice(2).filter(forVitest);
+const words = process.argv.slice(2);
+const firstForVitest = words.findIndex((word) => word.startsWith("-") || word.includes("/"));
+const tiers = firstForVitest < 0 ? words : words.slice(0, firstForVitest);
+const rest = words.slice(tiers.length);
 
 // a run under another Node.js version has its own report
 const under = process.env.HONEST_NODE ? `-node${process.env.HONEST_NODE}` : "";
