@@ -9,6 +9,7 @@ import type { Vendor } from "../terraform/shim/vendor.js";
 import { by, objects, text } from "./arguments.js";
 import { lookupsOf, type VendorFacts } from "./cloud.js";
 import { listedIn } from "./listed.js";
+import { novaFault } from "./nova-fault.js";
 
 /** Errors with which the provider's data sources report no match. */
 const none = /returned no results|no results|not found|No .* found|could not find|Unable to find/i;
@@ -124,7 +125,7 @@ const parts: Readonly<Record<string, Lookup>> = {
   openstack_networking_router_interface_v2: found("openstack_networking_port_ids_v2", ofRouter, "ids"),
   openstack_networking_secgroup_rule_v2: inGroup,
   openstack_networking_floatingip_associate_v2: tied,
-  openstack_compute_instance_v2: machine,
+  openstack_compute_instance_v2: { ...machine, whyFailed: novaFault },
   openstack_compute_volume_attach_v2: volumeAttachment,
   openstack_lb_listener_v2: found("openstack_lb_listener_v2", by("name", "loadbalancer_id")),
   openstack_lb_pool_v2: found("openstack_lb_pool_v2", by("name")),

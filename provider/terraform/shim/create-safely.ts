@@ -23,7 +23,8 @@ export async function createSafely(run: Run, address: string, plan: ObjectPlan):
   let lost = before !== undefined;
   for (let attempt = 1; ; attempt += 1) {
     if (run.draining()) return { outcome: "failed", state: null, diagnostics: [...warnings, stopped(address)] };
-    const applied = await journaled(run, address, plan, "create", (vendor) => applyObject(vendor, plan));
+    const created = await journaled(run, address, plan, "create", (vendor) => applyObject(vendor, plan));
+    const applied = await withReason(run, address, lookup, created);
     const second = lost && applied.outcome === "failed" ? (lookup?.refusedFor?.(applied.diagnostics) ?? null) : null;
     const hashes = second !== null && before ? { [second]: before.intent.hash } : {};
     const next =
@@ -35,6 +36,21 @@ export async function createSafely(run: Run, address: string, plan: ObjectPlan):
     if (attempt === maxAttempts) return { outcome: "failed", state: null, diagnostics: [...warnings, ...applied.diagnostics] };
     warnings.push(...asWarnings(applied.diagnostics));
     run.log("info", `${address}: attempt ${attempt} left no object; retrying the create`);
+  }
+}
+
+/** Appends the cloud's reason to the provider's errors. */
+async function withReason(run: Run, address: string, lookup: Lookup | undefined, applied: Applied): Promise<Applied> {
+  const id = idOf(applied.state);
+  if (applied.outcome !== "failed" || id === null || !lookup?.whyFailed) return applied;
+  try {
+    const reason = await lookup.whyFailed(await run.vendors.get(), id);
+    if (reason === null) return applied;
+    const explain = (d: Diagnostic): Diagnostic => ({ ...d, detail: `${d.detail}\nThe cloud reports: ${reason}`.trim() });
+    return { ...applied, diagnostics: applied.diagnostics.map((d) => (d.severity === "error" ? explain(d) : d)) };
+  } catch (cause) {
+    run.log("warn", `${address}: cannot read why ${id} failed: ${String(cause)}`);
+    return applied;
   }
 }
 

@@ -104,6 +104,11 @@ export interface Lookup {
   /** Like `ready`, for types whose state does not show readiness, so that another call to the plugin is needed. */
   status?(vendor: Vendor, id: string, wanted: ObjectValue): Promise<Verdict>;
   /**
+   * The cloud's reason for a failed create, for types whose provider does not report it. Called before the failed object is deleted, which
+   * also deletes the reason. null or an exception: the provider's message stands alone.
+   */
+  whyFailed?(vendor: Vendor, id: string): Promise<string | null>;
+  /**
    * The create has further steps after the object appears, and a read cannot show whether they finished. If the response was lost, the
    * object is deleted and recreated.
    * @default false
