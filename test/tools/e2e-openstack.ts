@@ -20,12 +20,13 @@ const usage = `usage: npm run e2e:openstack -- [--keep] [--resume] [FILE...] [VI
 
 Runs real clusters on a real OpenStack, as root on Debian 12. Without FILE, runs all of test/e2e/openstack.
   --keep   Leave the cloud running and keep the projects' folders. test/openstack/README.md shows how to look inside.
+           For a shard of .ci/long, set HONEST_OPENSTACK_KEEP=1.
   --resume Like --keep, and continue with the cluster of the last run. Select the remaining steps with -t.`;
 
 const root = resolve(import.meta.dirname, "../..");
 const args = process.argv.slice(2);
 const resume = args.includes("--resume");
-const keep = resume || args.includes("--keep");
+const keep = resume || args.includes("--keep") || process.env.HONEST_OPENSTACK_KEEP === "1";
 const forVitest = args.filter((word) => word !== "--keep" && word !== "--resume");
 
 const start = (program: string, words: readonly string[], options: object = {}): ChildProcess =>

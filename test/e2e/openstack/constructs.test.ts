@@ -1,3 +1,4 @@
 import { life } from "./life.js";
+import { firstApply } from "./main-job.js";
 
-life("constructs");
+life("constructs", firstApply);

@@ -5,10 +5,10 @@ import { hostedControlPlane } from "./hosted.js";
 import { mainJob } from "./main-job.js";
 import { repairs } from "./repairs.js";
 import { restore } from "./restore.js";
-import { destruction, openStage } from "./stage.js";
+import { destruction, openStage, type Stage } from "./stage.js";
 import { upgrade } from "./upgrade.js";
 
-export function life(kind: Interface): void {
+export function life(kind: Interface, create: (stage: Stage) => void): void {
   const stage = openStage(kind);
-  for (const steps of [mainJob, repairs, restore, hostedControlPlane, elasticMachine, upgrade, destruction]) steps(stage);
+  for (const steps of [create, mainJob, repairs, restore, hostedControlPlane, elasticMachine, upgrade, destruction]) steps(stage);
 }

@@ -10,6 +10,13 @@ import type { Stage } from "./stage.js";
 const worker = "prod-web-a-0";
 const [first, second] = controlPlaneNodes;
 
+export function firstApply(stage: Stage): void {
+  it("creates three control plane nodes behind Octavia and two workers", async () => {
+    await stage.project.apply();
+    await expectHealthy(stage.cloud, stage.project);
+  });
+}
+
 export function mainJob(stage: Stage): void {
   /** Whether a TCP connection from the server opens. A refusal is an error: only a dropped packet counts as blocked. */
   async function opens(server: string, target: string, port: number, source = ""): Promise<boolean> {
@@ -21,11 +28,6 @@ except OSError as error:
     print(False)`;
     return (await must(stage.cloud.sh(server, `python3 -c '${program}'`))).stdout.trim() === "True";
   }
-
-  it("creates three control plane nodes behind Octavia and two workers", async () => {
-    await stage.project.apply();
-    await expectHealthy(stage.cloud, stage.project);
-  });
 
   it("has an empty second plan", () => stage.project.expectEmptyPlan());
 

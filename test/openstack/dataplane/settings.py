@@ -23,6 +23,8 @@ CHANGES = {
             "metadata_listen": place.address,
             "metadata_workers": 1,
         },
+        # Otherwise a server that fails the conductor's quota check counts against its host's anti-affinity for two minutes.
+        "filter_scheduler": {"track_instance_changes": False},
         "neutron": {"service_metadata_proxy": True, "metadata_proxy_shared_secret": place.PASSWORD},
         "quota": DEFAULT,
     },
