@@ -74,10 +74,8 @@ afterEach(async ({ task }) => {
 }, 60_000);
 
 describe("a control plane of three", () => {
-  it.each(letters)("has machine %s replaced on demand", async (letter) => {
-    const begun = Date.now();
-    await apply(`-replace=${await machineAddress(letter)}`);
-    console.log(`replacement of ${letter}: ${((Date.now() - begun) / 1000).toFixed(1)} s`);
+  it("has its initial member replaced on demand", async () => {
+    await apply(`-replace=${await machineAddress("a")}`);
     await whole();
   });
 

@@ -1,119 +1,259 @@
-// Edits of three control planes and a worker that roll machines, while a client writes: by converge, all in one apply, and one
-// that breaks the first machine and is corrected. The steps build on each other, in order.
+// Rolling updates of three control plane nodes, in each way that Terraform can be run or interrupted, while a client writes and the running
+// machines are counted. The steps build on each other, in order.
+import type { ChildProcess } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { ChangedCluster, type Watched } from "../support/changed-cluster.js";
-import { run } from "../support/demo-project.js";
+import { ChangedCluster } from "../support/changed-cluster.js";
+import { type Finished, run } from "../support/demo-project.js";
 
-const version = "1.36.3";
-const cluster = new ChangedCluster("e2e-roll", 3, 1, version);
-const maxPods = (value: string) => ({ componentFlags: { "kubelet.max-pods": value } });
+const [name, version] = ["e2e-roll", "1.36.3"];
+const cluster = new ChangedCluster(name, 3, 1, version);
+const [a, b, c] = ["a", "b", "c"].map((letter) => `${name}-cp-${letter}`) as [string, string, string];
 
-beforeAll(() => cluster.make(), 900_000);
-afterAll(() => cluster.close(), 300_000);
+/** The default image under another name. */
+const image = "honest-paas-e2e-image:1";
 
-const machines = async (): Promise<readonly string[]> =>
-  (await cluster.nodes()).filter((node) => node.controlPlane).map((node) => node.machineId);
-const podsOf = async (): Promise<readonly string[]> => {
-  const got = await cluster.must(
-    cluster.project.kubectl([
-      "get",
-      "nodes",
-      "-l",
-      "node-role.kubernetes.io/control-plane",
-      "-o",
-      "jsonpath={.items[*].status.capacity.pods}",
-    ]),
-  );
-  return got.stdout.split(" ");
+beforeAll(async () => {
+  await cluster.make();
+  await cluster.must(run("docker", ["tag", `honest-paas/machine:${version}`, image]));
+}, 900_000);
+afterAll(async () => {
+  await cluster.close();
+  await cluster.must(run("docker", ["rmi", image]));
+}, 300_000);
+
+const flat = ({ stdout, stderr }: Finished): string => (stdout + stderr).replace(/[│╷╵\s]+/g, " ");
+const sleep = (ms: number): Promise<void> => new Promise((wake) => setTimeout(wake, ms));
+const apply = (args: readonly string[] = [], started?: (child: ChildProcess) => void): Promise<Finished> =>
+  cluster.project.terraform(["apply", "-auto-approve", "-no-color", "-input=false", ...args], started ? { started } : {});
+const converge = async (): Promise<void> => {
+  await cluster.must(cluster.project.tool(["converge", "--yes"], { timeoutMs: 900_000 }));
 };
-const unharmed = async ({ written }: Watched, what: string): Promise<void> => {
-  console.log(`${what}: ${JSON.stringify(written)}`);
+const machineIds = async (): Promise<Readonly<Record<string, string>>> =>
+  Object.fromEntries((await cluster.nodes()).filter((node) => node.controlPlane).map((node) => [node.name, node.machineId]));
+const running = async (): Promise<readonly string[]> =>
+  (await run("docker", ["ps", "--format", "{{.Names}}", "--filter", `name=^${name}-cp-`])).stdout.split("\n").filter(Boolean);
+
+/** Runs it beside a client; afterwards the cluster is whole, the same, and never had fewer machines than `least`. */
+async function unharmed(what: string, least: number, change: () => Promise<void>): Promise<void> {
+  let [fewest, looking] = [3, true];
+  const looks = (async () => {
+    for (; looking; await sleep(500)) fewest = Math.min(fewest, (await running()).length);
+  })();
+  const begun = Date.now();
+  const { written } = await cluster
+    .during(async () => {
+      await change();
+      await cluster.whole();
+      await cluster.emptyPlan();
+    })
+    .finally(() => {
+      looking = false;
+    });
+  await looks;
+  console.log(`${what}: ${Math.round((Date.now() - begun) / 1000)} s, never fewer than ${fewest} machines; ${JSON.stringify(written)}`);
   expect(written.lost).toEqual([]);
   expect(written.failedTwice).toBe(0);
-  await cluster.whole();
+  expect(fewest).toBeGreaterThanOrEqual(least);
   await cluster.isTheSame();
-  await cluster.emptyPlan();
-};
+}
 
-describe("changes to control plane nodes", () => {
-  it("none while the maintenance window is closed; one after the other when it is open", async () => {
-    const before = await machines();
-    const flag = { controlPlane: maxPods("50") };
+/** The processes that this one has started: of terraform those of its providers. */
+const startedBy = (parent: number): readonly number[] =>
+  readdirSync("/proc")
+    .filter((entry) => /^\d+$/.test(entry))
+    .flatMap((entry) => {
+      try {
+        return Number(/\) \S+ (\d+)/.exec(readFileSync(`/proc/${entry}/stat`, "utf8"))?.[1]) === parent ? [Number(entry)] : [];
+      } catch (cause) {
+        // it has ended between the list and the look
+        if (["ENOENT", "ESRCH"].includes((cause as NodeJS.ErrnoException).code ?? "")) return [];
+        throw cause;
+      }
+    });
+
+/** Until the machine is another than that, and runs. */
+async function successorOf(machine: string, before: string): Promise<void> {
+  for (const end = Date.now() + 120_000; Date.now() < end; await sleep(300)) {
+    const found = await run("docker", ["inspect", "-f", "{{.Id}} {{.State.Running}}", machine]);
+    if (found.code === 0 && !found.stdout.startsWith(before) && found.stdout.trim().endsWith("true")) return;
+  }
+  throw new Error(`${machine} got no successor`);
+}
+const containerOf = async (machine: string): Promise<string> =>
+  (await cluster.must(run("docker", ["inspect", "-f", "{{.Id}}", machine]))).stdout.trim();
+
+const imagesOf = async (...machines: readonly string[]): Promise<readonly string[]> =>
+  (await cluster.must(run("docker", ["inspect", "-f", "{{.Config.Image}}", ...machines]))).stdout.trim().split("\n");
+
+const maxPods = (value: string, more: object = {}): Promise<void> =>
+  cluster.want(version, { controlPlane: { componentFlags: { "kubelet.max-pods": value } }, more });
+
+async function expectMaxPods(value: string): Promise<void> {
+  const nodes = await cluster.must(cluster.project.kubectl(["get", "nodes", a, b, c, "-o", "jsonpath={.items[*].status.capacity.pods}"]));
+  expect(nodes.stdout.split(" ")).toEqual([value, value, value]);
+}
+
+/** Applies a change that breaks the first machine's replacement, and presses Ctrl-C while Terraform waits for its Node. */
+async function interruptedApply(): Promise<void> {
+  const first = await containerOf(a);
+  let stopped: Promise<unknown> = Promise.resolve();
+  const cut = await apply([], (child) => {
+    stopped = successorOf(a, first)
+      .then(() => sleep(30_000))
+      .then(() => child.kill("SIGINT"));
+  });
+  await stopped;
+  expect(cut.code).not.toBe(0);
+}
+
+describe("rolling updates of three control plane nodes", () => {
+  it("wait for the maintenance window, and then finish with converge", async () => {
+    const before = await machineIds();
     const window = (hour: number, durationHours: number) => ({ upgradePolicy: { maintenanceWindow: { hour, durationHours } } });
     const closed = window((new Date().getUTCHours() + 6) % 24, 1);
     await cluster.want(version, { more: closed });
-    await cluster.project.apply();
-    const watched = await cluster.during(async () => {
-      await cluster.want(version, { ...flag, more: closed });
-      await cluster.project.apply();
-      expect((await cluster.plan()).stdout.replace(/[│\s]+/g, " ")).toContain("the maintenance window is closed; it opens at");
+    await cluster.must(apply());
+    await unharmed("maintenance window", 2, async () => {
+      await maxPods("50", closed);
+      await cluster.must(apply());
+      expect(flat(await cluster.plan())).toContain("the maintenance window is closed; it opens at");
       const refused = await cluster.project.tool(["converge", "--yes"], { timeoutMs: 300_000 });
-      expect(refused.code, refused.stdout + refused.stderr).toBe(2);
-      expect(await machines()).toEqual(before);
+      expect(refused.code, flat(refused)).toBe(2);
+      expect(await machineIds()).toEqual(before);
 
-      await cluster.want(version, { ...flag, more: window(0, 24) });
-      await cluster.project.apply();
-      const ran = await cluster.project.tool(["converge", "--yes"], { timeoutMs: 900_000 });
-      expect(ran.code, ran.stdout + ran.stderr).toBe(0);
+      await maxPods("50", window(0, 24));
+      await cluster.must(apply());
+      await converge();
     });
-    await unharmed(watched, "window");
-    expect((await machines()).filter((id) => before.includes(id))).toEqual([]);
-    expect(await podsOf()).toEqual(["50", "50", "50"]);
-    await cluster.want(version, flag);
-    await cluster.project.apply();
+    await expectMaxPods("50");
   }, 900_000);
 
-  it("a kubelet flag, by converge: one after the other", async () => {
-    const before = await machines();
-    await cluster.want(version, { controlPlane: maxPods("60") });
-    const watched = await cluster.during(async () => {
-      const ran = await cluster.project.tool(["converge", "--yes"], { timeoutMs: 900_000 });
-      expect(ran.code, ran.stdout + ran.stderr).toBe(0);
-      console.log(
-        ran.stdout
-          .split("\n")
-          .filter((line) => /\] apply|^Done/.test(line))
-          .join("\n"),
-      );
-    });
-    await unharmed(watched, "converge");
-    expect((await machines()).filter((id) => before.includes(id))).toEqual([]);
-    expect(await podsOf()).toEqual(["60", "60", "60"]);
-  }, 900_000);
-
-  it("another, all in one apply: still one after the other", async () => {
+  it("replace one node at a time with in_one_apply too", async () => {
     const once = { upgradePolicy: { roll: "in_one_apply" } };
-    await cluster.want(version, { controlPlane: maxPods("60"), more: once });
-    await cluster.project.apply();
-    await cluster.want(version, { controlPlane: maxPods("70"), more: once });
-    const watched = await cluster.during(async () => {
-      await cluster.project.apply();
-    });
-    await unharmed(watched, "in one apply");
-    expect(await podsOf()).toEqual(["70", "70", "70"]);
+    await maxPods("50", once);
+    await cluster.must(apply());
+    await maxPods("70", once);
+    await unharmed("in one apply", 2, async () => void (await cluster.must(apply())));
+    await expectMaxPods("70");
   }, 900_000);
 
-  it("one that breaks the first machine: interrupted and corrected, the others never moved before that", async () => {
-    const before = await machines();
-    await cluster.want(version, { controlPlane: maxPods("wrong") });
-    const watched = await cluster.during(async () => {
-      const cut = await cluster.project.terraform(["apply", "-auto-approve", "-no-color", "-input=false"], {
-        started: (child) => {
-          const timer = setTimeout(() => child.kill("SIGINT"), 60_000);
-          child.on("close", () => clearTimeout(timer));
-        },
-      });
-      expect(cut.code).not.toBe(0);
-      const standing = await run("docker", ["ps", "--format", "{{.Names}}", "--filter", "name=e2e-roll-cp-"]);
-      expect(standing.stdout.trim().split("\n")).toHaveLength(3);
-      const after = await machines();
-      expect(after.filter((id) => before.includes(id)).length).toBeGreaterThanOrEqual(2);
+  const other = { instanceType: "local.cpu2.mem2304", image };
 
-      await cluster.want(version, { controlPlane: maxPods("80") });
-      const ran = await cluster.project.tool(["converge", "--yes"], { timeoutMs: 900_000 });
-      expect(ran.code, ran.stdout + ran.stderr).toBe(0);
+  it("bring another machine type and image with -parallelism=1, name the order in each plan, and leave the worker alone", async () => {
+    const workers = async () => (await cluster.nodes()).filter((node) => !node.controlPlane);
+    const before = await workers();
+    await cluster.want(version, { controlPlane: other });
+    await unharmed("machine type and image, -parallelism=1", 2, async () => {
+      for (const words of [
+        new RegExp(`updating ${a} now; ${b}, ${c} are queued`),
+        new RegExp(`updating ${b} now; ${c} is queued`),
+        // no node is queued, so there is no warning
+        /honest_local_machine\.\S*cp_c_machine\S* must be replaced/,
+      ]) {
+        expect(flat(await cluster.plan())).toMatch(words);
+        await cluster.must(apply(["-parallelism=1"]));
+      }
     });
-    await unharmed(watched, "broken and corrected");
-    expect(await podsOf()).toEqual(["80", "80", "80"]);
+    expect(await imagesOf(a, b, c)).toEqual([image, image, image]);
+    expect(await workers()).toEqual(before);
+  }, 900_000);
+
+  it("lose only the first machine to a missing image, until the next apply", () =>
+    unharmed("missing image", 2, async () => {
+      await cluster.want(version, { controlPlane: { ...other, image: "honest-paas-e2e-image:none" } });
+      const refused = await apply();
+      expect(refused.code).not.toBe(0);
+      expect(flat(refused)).toContain("honest-paas-e2e-image:none");
+      expect(await imagesOf(b, c)).toEqual([image, image]);
+      await cluster.want(version, { controlPlane: other });
+      await cluster.must(apply());
+    }));
+
+  it("stop at a broken first node, and end on the corrected edit, whose certificate name all nodes serve", async () => {
+    const before = await machineIds();
+    const named = (certName: string) => ({ access: { certNames: [certName] } });
+    await unharmed("broken and corrected", 2, async () => {
+      await maxPods("wrong", named("first.example.com"));
+      await interruptedApply();
+      expect(await machineIds()).toMatchObject({ [b]: before[b], [c]: before[c] });
+      await maxPods("80", named("second.example.com"));
+      await converge();
+    });
+    await expectMaxPods("80");
+    for (const machine of [a, b, c]) {
+      const script = "openssl s_client -connect localhost:6443 </dev/null 2>/dev/null | openssl x509 -noout -ext subjectAltName";
+      const { stdout } = await cluster.must(run("docker", ["exec", machine, "sh", "-c", script]));
+      expect(stdout, machine).toContain("second.example.com");
+      expect(stdout, machine).not.toContain("first.example.com");
+    }
+  }, 900_000);
+
+  it("remove no node for a saved or unrefreshed plan while a peer is off, and then repair the peer", async () => {
+    await maxPods("61");
+    const before = await machineIds();
+    await unharmed("saved plan, no refresh, a machine off", 2, async () => {
+      const saved = await cluster.project.terraform(["plan", "-no-color", "-input=false", "-out=saved"]);
+      expect(saved.code, flat(saved)).toBe(0);
+      await cluster.must(run("docker", ["stop", "-t", "1", c]));
+      // each waits for the one that is off, at most a quarter of an hour, and is not waited for
+      const soon = (child: ChildProcess): void => {
+        const timer = setTimeout(() => child.kill("SIGINT"), 40_000);
+        child.on("close", () => clearTimeout(timer));
+      };
+      const late = await cluster.project.terraform(["apply", "-no-color", "-input=false", "saved"], { started: soon });
+      expect(late.code).not.toBe(0);
+      expect(flat(late)).toMatch(new RegExp(`Cannot safely remove node ${a}.*etcd member ${c} is unreachable`));
+      const unread = await apply(["-refresh=false"], soon);
+      expect(unread.code).not.toBe(0);
+      expect(flat(unread)).toMatch(new RegExp(`Cannot safely remove node ${a}.*etcd member ${c} is unreachable`));
+      expect(await machineIds()).toEqual(before);
+      await converge();
+    });
+  }, 900_000);
+
+  it("finish after the provider is killed, and after a replacement is deleted while it boots", async () => {
+    await maxPods("62");
+    await unharmed("provider killed, successor killed", 2, async () => {
+      const first = await containerOf(a);
+      let killed: Promise<number> = Promise.resolve(0);
+      const cut = await apply([], (child) => {
+        killed = successorOf(a, first).then(() => {
+          const providers = startedBy(child.pid ?? 0);
+          for (const provider of providers) process.kill(provider, "SIGKILL");
+          return providers.length;
+        });
+      });
+      expect(await killed).toBeGreaterThan(0);
+      expect(cut.code).not.toBe(0);
+      await cluster.must(apply());
+
+      // the apply waits for a node that cannot come; whoever sees that ends it
+      await maxPods("63");
+      const second = await containerOf(a);
+      let gone: Promise<unknown> = Promise.resolve();
+      const lost = await apply([], (child) => {
+        gone = successorOf(a, second)
+          .then(() => cluster.must(run("docker", ["rm", "-f", a])))
+          .then(() => sleep(20_000))
+          .then(() => child.kill("SIGINT"));
+      });
+      await gone;
+      expect(lost.code).not.toBe(0);
+      await converge();
+    });
+  }, 1_500_000);
+
+  it("repair only the first machine when a bad edit is reverted", async () => {
+    const before = await machineIds();
+    await maxPods("wrong");
+    await unharmed("a bad edit taken back", 2, async () => {
+      await interruptedApply();
+      await maxPods("63");
+      await cluster.must(apply());
+    });
+    const after = await machineIds();
+    expect([after[b], after[c]]).toEqual([before[b], before[c]]);
+    expect(after[a]).not.toBe(before[a]);
   }, 900_000);
 });

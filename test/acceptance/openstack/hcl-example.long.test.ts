@@ -1,5 +1,5 @@
-// examples/hcl-openstack as it is, applied. Only what belongs to a cloud is given: image, flavors and zones as variables, where the
-// API answers and that it may be destroyed in an override file.
+// examples/hcl-openstack under OpenTofu; test/e2e/openstack runs it under Terraform. Variables give the image, flavors and zones, and an
+// override file gives the fake API's address and turns deletion protection off.
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterEach, expect, it } from "vitest";
@@ -14,8 +14,10 @@ afterEach(async () => {
   s = undefined;
 }, 240_000);
 
-async function applied(engine?: string): Promise<void> {
-  s = await managedStage(engine === undefined ? {} : { engine });
+it("is applied, has an empty second plan, and leaves nothing after a destroy", async () => {
+  const { missing, path } = await openTofu();
+  expect(missing).toBeNull();
+  s = await managedStage({ engine: path });
   const { endpoint, image } = s.at;
   s.configure({
     "main.tf": main,
@@ -38,12 +40,4 @@ async function applied(engine?: string): Promise<void> {
   const destroyed = await s.engine(["destroy", "-input=false", "-auto-approve"]);
   expect(destroyed.code, destroyed.stdout + destroyed.stderr).toBe(0);
   expect(await inventory(s.member, s.admin)).toEqual({});
-}
-
-it("is applied, has nothing to do after it, and is destroyed whole", () => applied());
-
-it("the same under OpenTofu", async () => {
-  const { missing, path } = await openTofu();
-  expect(missing).toBeNull();
-  await applied(path);
 });

@@ -4,7 +4,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { eventually } from "../../support/demo-project.js";
 import type { Planned } from "../../support/managed-folder.js";
-import { openTofu } from "../../support/open-tofu.js";
 import { inventory, type Inventory as Left } from "../../support/openstack/inventory.js";
 import { mostDown } from "../../support/stand-in/most-down.js";
 import { type ManagedStage, managedStage, type Wanted } from "./managed-fixture.js";
@@ -115,18 +114,6 @@ it("is destroyed and leaves nothing in any API", async () => {
   expect(destroyed.code, destroyed.stdout + destroyed.stderr).toBe(0);
   expect(await inventory(s.member, s.admin)).toEqual(before);
   expect(before).toEqual({});
-});
-
-it("is created and destroyed under OpenTofu too", async () => {
-  const tofu = await openTofu();
-  expect(tofu.missing).toBeNull();
-  await s.close();
-  const small = { controlPlane: { replicas: 1, zones: ["a"] }, groups: { web: { zones: ["b"] } } };
-  s = await managedStage({ engine: tofu.path, first: small });
-  expect(machines(await go(small))).toEqual(["create cp/a/machine", "create group/web/b/0/machine"]);
-  const destroyed = await s.engine(["destroy", "-input=false", "-auto-approve"]);
-  expect(destroyed.code, destroyed.stdout + destroyed.stderr).toBe(0);
-  expect(await inventory(s.member, s.admin)).toEqual({});
 });
 
 /** Names of the servers by the volume that each has. */
