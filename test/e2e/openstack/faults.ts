@@ -58,9 +58,9 @@ export function faults(stage: Stage): void {
     // no machine boots before the quota's test
     setControlPlaneFlavor(project, "m1.missing");
     expect(await failingApply(project)).toMatch(/loadbalancer.*ERROR/);
-    expect(await cloud.member.list("load-balancer", "/lbaas/loadbalancers", "loadbalancers")).toMatchObject([
-      { provisioning_status: "ERROR" },
-    ]);
+    // Terraform keeps a failed object as tainted; honest_cluster deletes it
+    const left = project.interface === "constructs" ? [{ provisioning_status: "ERROR" }] : [];
+    expect(await cloud.member.list("load-balancer", "/lbaas/loadbalancers", "loadbalancers")).toMatchObject(left);
   });
 
   it("names a flavor that does not exist", async () => {
