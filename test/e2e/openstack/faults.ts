@@ -3,7 +3,6 @@ import type { ChildProcess } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { expect, it } from "vitest";
 import { controlPlaneNodes, expectHealthy, soon } from "../../support/openstack/cloud/checks.js";
-import { zones } from "../../support/openstack/cloud/control.js";
 import type { Project } from "../../support/openstack/cloud/project.js";
 import { must } from "../../support/user-project.js";
 import type { Stage } from "./stage.js";
@@ -82,13 +81,12 @@ export function faults(stage: Stage): void {
     await expectServersToFail(stage, /Quota exceeded/);
   });
 
-  it("names a lack of hypervisors", async ({ onTestFinished }) => {
-    const setHypervisors = async (action: string): Promise<void> => {
-      for (const zone of zones)
-        await stage.cloud.admin.send("PUT", "compute", `/os-services/${action}`, { host: `compute-${zone}`, binary: "nova-compute" });
-    };
-    await setHypervisors("disable");
-    onTestFinished(() => setHypervisors("enable"));
+  it("names a lack of hosts for the flavor", async ({ onTestFinished }) => {
+    const { admin } = stage.cloud;
+    const flavor = (await admin.list("compute", "/flavors", "flavors")).find(({ name }) => name === "m1.medium");
+    const [specs, trait] = [`/flavors/${flavor?.id}/os-extra_specs`, "trait:HW_GPU_API_VULKAN"];
+    await admin.send("POST", "compute", specs, { extra_specs: { [trait]: "required" } });
+    onTestFinished(() => admin.send("DELETE", "compute", `${specs}/${trait}`));
     await expectServersToFail(stage, /No valid host was found/);
   });
 
