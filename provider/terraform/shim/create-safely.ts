@@ -46,7 +46,7 @@ async function withReason(run: Run, address: string, lookup: Lookup | undefined,
   try {
     const reason = await lookup.whyFailed(await run.vendors.get(), id);
     if (reason === null) return applied;
-    const explain = (d: Diagnostic): Diagnostic => ({ ...d, detail: `${d.detail}\nThe cloud reports: ${reason}`.trim() });
+    const explain = (d: Diagnostic): Diagnostic => ({ ...d, detail: `${d.detail}\nThe cloud reports for ${address}: ${reason}`.trim() });
     return { ...applied, diagnostics: applied.diagnostics.map((d) => (d.severity === "error" ? explain(d) : d)) };
   } catch (cause) {
     run.log("warn", `${address}: cannot read why ${id} failed: ${String(cause)}`);

@@ -217,7 +217,7 @@ describe("create", () => {
   });
 
   it.each([
-    ["gives", true, "The cloud reports: No valid host was found."],
+    ["gives", true, "The cloud reports for machine.a: No valid host was found."],
     ["cannot be asked for", false, ""],
   ])("reports an object that always fails, when the cloud %s the reason", async (_what, reachable, detail) => {
     const cloud = losingCloud({
