@@ -1,23 +1,25 @@
-// Cilium as the pod network of a real cluster: its own chart and programs, from a mirror. The steps build on each other.
+// Cilium as the pod network of a real cluster: its own chart, from a mirror, and its own programs. The steps build on each other.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { createEngine } from "../../provider/clouds/local/engine.js";
 import type { SmokeReport } from "../../provider/cluster/smoke/result.js";
 import { imageNames } from "../../provider/mirror/images.js";
 import { type ServedMirror, serveMirror } from "../../provider/mirror/serve.js";
 import { componentsOf, defaultVersion } from "../../provider/mirror/versions.js";
+import { loadIntoEngine } from "../../provider/resources/local/node-image.js";
 import { writeCiliumChart, writeCiliumImages } from "../support/cilium.js";
-import { eventually } from "../support/demo-project.js";
+import { run } from "../support/demo-project.js";
 import { baseProps, workloadCluster } from "./workloads/cluster.js";
 
 const cluster = workloadCluster("e2e-cilium");
-const gateway = "10.213.173.1";
-const registryPort = 8080;
 const folder = mkdtempSync(join(tmpdir(), "honest-cilium-"));
 const components = componentsOf(defaultVersion);
 const agnhost = components && imageNames(components).agnhost;
-const servers: ServedMirror[] = [];
+const engine = createEngine();
+const loaded: string[] = [];
+let charts: ServedMirror;
 
 const soon = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 120_000, interval: 2_000 });
 
@@ -38,30 +40,25 @@ const ofServer = (field: "podIP" | "hostIP"): Promise<string> => cluster.kubectl
 beforeAll(async () => {
   const signal = AbortSignal.timeout(3_600_000);
   await writeCiliumChart(folder, signal);
-  await writeCiliumImages(folder, console.log, signal);
+  charts = await serveMirror({ folder, port: 0 });
+  // The local cloud takes its nodes' images from the Docker Engine.
+  for (const image of await writeCiliumImages(folder, console.log, signal)) {
+    if (await engine.imageExists(image.reference)) continue;
+    await loadIntoEngine(engine, [image], image.reference);
+    loaded.push(image.reference);
+  }
 }, 3_600_000);
 
 afterAll(async () => {
   await cluster.destroy();
-  await Promise.all(servers.map((server) => server.close()));
+  for (const reference of loaded) await run("docker", ["rmi", reference]);
+  await Promise.all([charts?.close(), engine.close()]);
   rmSync(folder, { recursive: true, force: true });
 });
 
 it("makes the nodes Ready in the first apply", { timeout: 1_200_000 }, async () => {
-  // The plan needs the chart before the network exists. The nodes' image has every program, so they do not use this address.
-  const charts = await serveMirror({ folder, port: 0 });
-  servers.push(charts);
-  const serveImages = async (): Promise<void> =>
-    void servers.push(await eventually("the network exists", 300, () => serveMirror({ folder, address: gateway, port: registryPort })));
-  await Promise.all([
-    serveImages(),
-    cluster.change({
-      ...baseProps,
-      vpcConfig: { cidr: "10.213.173.0/24" },
-      kubernetesNetworkConfig: { cni: "cilium" },
-      mirror: { binaries: charts.url, images: `http://${gateway}:${registryPort}` },
-    }),
-  ]);
+  // Only the provider downloads from this address: the nodes' image has every program.
+  await cluster.change({ ...baseProps, kubernetesNetworkConfig: { cni: "cilium" }, mirror: { binaries: charts.url } });
   await cluster.kubectl("-n", "kube-system", "rollout", "status", "daemonset/cilium", "--timeout=300s");
   expect(await cluster.kubectl("-n", "kube-system", "get", "daemonsets", "-o", "name")).not.toContain("kube-router");
   await cluster.expectEmptyPlan();

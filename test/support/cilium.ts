@@ -11,7 +11,7 @@ import { cacheRoot, sha256Of } from "../../provider/mirror/cache.js";
 import { debianRootfs, networkPackages } from "../../provider/mirror/debian.js";
 import { buildGoModule } from "../../provider/mirror/go-module.js";
 import { type Layer, writeLayer } from "../../provider/mirror/layer.js";
-import { writeImage } from "../../provider/mirror/oci.js";
+import { type MirroredImage, writeImage } from "../../provider/mirror/oci.js";
 import { runProgram } from "../../provider/mirror/program.js";
 import { type FileEntry, tarOf } from "../../provider/mirror/tar.js";
 import { defaultVersion } from "../../provider/mirror/versions.js";
@@ -70,7 +70,11 @@ async function bpfSources(source: string): Promise<readonly FileEntry[]> {
 }
 
 /** Adds the images of the agent and the operator to the mirror in `folder`. The first call compiles for a quarter of an hour. */
-export async function writeCiliumImages(folder: string, log: (line: string) => void, signal: AbortSignal): Promise<void> {
+export async function writeCiliumImages(
+  folder: string,
+  log: (line: string) => void,
+  signal: AbortSignal,
+): Promise<readonly MirroredImage[]> {
   const root = cacheRoot();
   const store = join(root, "layers");
   const arch = hostArchitecture();
@@ -93,6 +97,8 @@ export async function writeCiliumImages(folder: string, log: (line: string) => v
     ]),
   ];
   const operator = [await layerOf([{ from: join(built, "operator"), to: "/usr/bin/cilium-operator-generic" }])];
-  await writeImage(folder, String(images.main), arch, agent, {});
-  await writeImage(folder, String(images.operator), arch, operator, {});
+  return [
+    await writeImage(folder, String(images.main), arch, agent, {}),
+    await writeImage(folder, String(images.operator), arch, operator, {}),
+  ];
 }

@@ -5,6 +5,7 @@ import { EngineError } from "../../clouds/local/error.js";
 import { loadImage } from "../../clouds/local/image.js";
 import { cacheRoot } from "../../mirror/cache.js";
 import { mirrorExtraImages } from "../../mirror/extra-images.js";
+import type { MirroredImage } from "../../mirror/oci.js";
 import { tarOf } from "../../mirror/tar.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { text } from "../shared/decode.js";
@@ -28,6 +29,10 @@ export async function loadNodeImage(engine: Engine, tag: string, context: Contex
       cause,
     });
   });
+  await loadIntoEngine(engine, images, tag);
+}
+
+export async function loadIntoEngine(engine: Engine, images: readonly MirroredImage[], tag: string): Promise<void> {
   // The layout of docker save: engines before version 25 do not read an OCI layout.
   const fileOf = ({ digest }: { readonly digest: string }): string => digest.replace(":", "-");
   const manifests = images.map(({ manifest }) => {
