@@ -1,4 +1,6 @@
 // An HTTP connection pool to one Docker Engine. Handles paths and bodies, and is unaware of containers.
+import { get as plainGet } from "node:http";
+import { get as tlsGet } from "node:https";
 import type { Readable } from "node:stream";
 import type { Dispatcher } from "undici";
 import { EngineError } from "./error.js";
@@ -13,6 +15,8 @@ export interface Call {
   readonly signal?: AbortSignal;
   /** Timeout for the response headers; 0 disables it. @default 120 s */
   readonly headTimeoutMs?: number;
+  /** A GET of an archive, to be read with `stream()`. It has a connection of its own, and no timeout. @default false */
+  readonly download?: boolean;
 }
 
 export interface Answer {
@@ -76,7 +80,25 @@ function queryText(query: Call["query"]): string {
   return given.length === 0 ? "" : `?${new URLSearchParams(given.map(([key, value]): [string, string] => [key, String(value)]))}`;
 }
 
-async function readAll(body: Dispatcher.ResponseData["body"]): Promise<Buffer> {
+interface Response {
+  readonly statusCode: number;
+  readonly headers: Answer["headers"];
+  readonly body: Readable;
+}
+
+/**
+ * Not with undici: while a slow reader pauses a chunked response, it keeps reading the socket and copies the backlog for every chunk. An
+ * image of some hundred megabytes then arrives at a few hundred kilobytes a second.
+ */
+function download({ origin, socketPath, tls }: EngineAddress, path: string, signal: AbortSignal | undefined): Promise<Response> {
+  const get = origin.startsWith("https:") ? tlsGet : plainGet;
+  return new Promise((resolve, reject) => {
+    const options = { path, socketPath, signal, agent: false, ...tls };
+    get(origin, options, (body) => resolve({ statusCode: body.statusCode ?? 0, headers: body.headers, body })).on("error", reject);
+  });
+}
+
+async function readAll(body: Readable): Promise<Buffer> {
   const chunks: Buffer[] = [];
   for await (const chunk of body) chunks.push(chunk as Buffer);
   return Buffer.concat(chunks);
@@ -127,16 +149,18 @@ export function createHttp(address: EngineAddress): Http {
           throw translate(cause, call.signal);
         }
       };
-      const response = await guarded(async () =>
-        (await pool).request({
-          path: path + queryText(call.query),
+      const target = path + queryText(call.query);
+      const response = await guarded(async (): Promise<Response> => {
+        if (call.download) return download(address, target, call.signal);
+        return (await pool).request({
+          path: target,
           method: call.method ?? "GET",
           headers,
           headersTimeout: call.headTimeoutMs ?? 120_000,
           ...(body === undefined ? {} : { body: body as Dispatcher.DispatchOptions["body"] & {} }),
           ...(call.signal ? { signal: call.signal } : {}),
-        }),
-      );
+        });
+      });
       if (response.statusCode >= 400) {
         const detail = errorText(await guarded(() => readAll(response.body)));
         throw new EngineError("answer", { what: "Docker Engine returned an error", detail, status: response.statusCode });

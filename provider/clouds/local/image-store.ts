@@ -99,7 +99,9 @@ export async function copyImages(core: Core, machine: string, images: readonly S
   if (complete.length === 0) return;
   await putFiles(core, machine, [{ path: parent, folder: true }, ...importFiles]);
   for (const { container } of complete) {
-    const from = await unlessGone(core, container, () => core.call(`/containers/${container}/archive`, { query: { path: inbox } }));
+    const from = await unlessGone(core, container, () =>
+      core.call(`/containers/${container}/archive`, { query: { path: inbox }, download: true }),
+    );
     if (from) await putTar(core, machine, parent, from.stream());
   }
 }

@@ -19,7 +19,7 @@ import { text } from "../shared/decode.js";
 const memberImages: readonly string[] = [componentImages.python, componentImages.etcd, componentImages["konnectivity-server"]];
 
 async function archiveOf(engine: Engine, reference: string, root: string, context: Context): Promise<Readable> {
-  if (await engine.imageExists(reference)) return (await engine.call(`/images/${encodeURI(reference)}/get`, { headTimeoutMs: 0 })).stream();
+  if (await engine.imageExists(reference)) return (await engine.call(`/images/${encodeURI(reference)}/get`, { download: true })).stream();
   try {
     const log = ({ note }: { readonly note?: string }): void => (note ? context.log("info", note) : undefined);
     return imageArchive(await mirrorExtraImages([reference], { source: "auto", root, log, signal: context.signal }));
