@@ -9,7 +9,7 @@ import { imageNames } from "../../provider/mirror/images.js";
 import { type ServedMirror, serveMirror } from "../../provider/mirror/serve.js";
 import { componentsOf, defaultVersion } from "../../provider/mirror/versions.js";
 import { loadIntoEngine } from "../../provider/resources/local/node-image.js";
-import { writeCiliumChart, writeCiliumImages } from "../support/cilium.js";
+import { ciliumValues, writeCiliumChart, writeCiliumImages } from "../support/cilium.js";
 import { run } from "../support/demo-project.js";
 import { baseProps, workloadCluster } from "./workloads/cluster.js";
 
@@ -58,7 +58,11 @@ afterAll(async () => {
 
 it("makes the nodes Ready in the first apply", { timeout: 1_200_000 }, async () => {
   // Only the provider downloads from this address: the nodes' image has every program.
-  await cluster.change({ ...baseProps, kubernetesNetworkConfig: { cni: "cilium" }, mirror: { binaries: charts.url } });
+  await cluster.change({
+    ...baseProps,
+    kubernetesNetworkConfig: { cni: "cilium", cniValues: JSON.stringify(await ciliumValues()) },
+    mirror: { binaries: charts.url },
+  });
   await cluster.kubectl("-n", "kube-system", "rollout", "status", "daemonset/cilium", "--timeout=300s");
   expect(await cluster.kubectl("-n", "kube-system", "get", "daemonsets", "-o", "name")).not.toContain("kube-router");
   await cluster.expectEmptyPlan();

@@ -1,8 +1,9 @@
 // Cilium's chart and images from its Go module. Paths in the images are upstream's, so the chart runs them unchanged.
 import { createReadStream } from "node:fs";
-import { readdir } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
+import { parse } from "yaml";
 import { findRelease } from "../../constructs/spec/addon-catalogue.js";
 import { findHelm } from "../../provider/helm/program.js";
 import type { GoBuild } from "../../provider/mirror/artefact.js";
@@ -56,6 +57,18 @@ export async function writeCiliumChart(folder: string, signal: AbortSignal): Pro
   const repository = join(folder, "helm.cilium.io");
   await runProgram(helm, ["package", join(await sourceFolder(), "install/kubernetes/cilium"), "--destination", repository]);
   await runProgram(helm, ["repo", "index", repository]);
+}
+
+const sysResource = 1n << 24n;
+
+/** Chart values for this host. runc cannot start a container with a capability that the host lacks, and some lack SYS_RESOURCE. */
+export async function ciliumValues(): Promise<object> {
+  const [, bounding] = /^CapBnd:\s+(\w+)$/m.exec(await readFile("/proc/self/status", "utf8")) ?? [];
+  if (BigInt(`0x${bounding}`) & sysResource) return {};
+  const defaults = parse(await readFile(join(await sourceFolder(), "install/kubernetes/cilium/values.yaml"), "utf8"));
+  const lists = Object.entries<readonly string[]>(defaults.securityContext.capabilities);
+  const capabilities = Object.fromEntries(lists.map(([container, list]) => [container, list.filter((name) => name !== "SYS_RESOURCE")]));
+  return { securityContext: { capabilities } };
 }
 
 /** The agent compiles these on each node. */
