@@ -1,4 +1,4 @@
-// Edge cases of a create: an unwritable journal, and an id that is known before the object exists.
+// Edge cases of a create: an unwritable journal, an id that is known before the object exists, and a failure without a reason.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -59,4 +59,29 @@ it("creates an object whose id is known in advance if it does not exist yet", as
   const cloud = losingCloud();
   cloud.losses.push("before");
   expect(await made(cloud, { [type]: { find: async () => ({ kind: "ids", ids: ["a/b"] }) } })).toMatchObject(done);
+});
+
+it.each([
+  ["gives", true, "The cloud reports for machine.a: No valid host was found."],
+  ["cannot be asked for", false, ""],
+])("reports an object that always fails, when the cloud %s the reason", async (_what, reachable, detail) => {
+  const cloud = losingCloud({
+    async create({ planned }) {
+      const state = { ...planned, id: "t-1", serial: 1 };
+      cloud.objects.set("t-1", state);
+      return { state, diagnostics: [{ severity: "error" as const, summary: "unexpected state 'ERROR'", detail: "" }] };
+    },
+  });
+  const lookup: Lookups[string] = {
+    find: async () => ({ kind: "none" }),
+    ready: () => "failed",
+    async whyFailed(_vendor, id) {
+      if (!reachable) throw new Error("unreachable");
+      return cloud.objects.has(id) ? "No valid host was found." : null;
+    },
+  };
+  const applied = await made(cloud, { [type]: lookup });
+  expect(applied.outcome).toBe("failed");
+  expect(applied.diagnostics.at(-1)).toEqual({ severity: "error", summary: "unexpected state 'ERROR'", detail });
+  expect(cloud.objects.size).toBe(0);
 });

@@ -215,31 +215,6 @@ describe("create", () => {
     if (verdicts[1] === "ready") expect(applied.state?.value.id).toBe(id);
     expect(cloud.objects.size).toBe(left);
   });
-
-  it.each([
-    ["gives", true, "The cloud reports for machine.a: No valid host was found."],
-    ["cannot be asked for", false, ""],
-  ])("reports an object that always fails, when the cloud %s the reason", async (_what, reachable, detail) => {
-    const cloud = losingCloud({
-      async create({ planned }) {
-        const state = { ...planned, id: "t-1", serial: 1 };
-        cloud.objects.set("t-1", state);
-        return { state, diagnostics: [{ severity: "error" as const, summary: "unexpected state 'ERROR'", detail: "" }] };
-      },
-    });
-    const lookup: Lookups[string] = {
-      find: async () => ({ kind: "none" }),
-      ready: () => "failed",
-      async whyFailed(_vendor, id) {
-        if (!reachable) throw new Error("unreachable");
-        return cloud.objects.has(id) ? "No valid host was found." : null;
-      },
-    };
-    const applied = await executor(cloud, { [type]: lookup }).apply(address, await plan(cloud, { name: "a" }));
-    expect(applied.outcome).toBe("failed");
-    expect(applied.diagnostics.at(-1)).toEqual({ severity: "error", summary: "unexpected state 'ERROR'", detail });
-    expect(cloud.objects.size).toBe(0);
-  });
 });
 
 describe("an object that the cloud recreates by itself", () => {
