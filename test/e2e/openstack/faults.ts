@@ -78,7 +78,7 @@ export function faults(stage: Stage): void {
     const { limits } = await stage.cloud.member.send<{ limits: { absolute: { totalCoresUsed: number } } }>("GET", "compute", "/limits");
     await setCores(limits.absolute.totalCoresUsed + 2);
     onTestFinished(async () => void (await setCores(defaultCores)));
-    await expectServersToFail(stage, /Quota exceeded/);
+    await expectServersToFail(stage, /Quota exceeded for cores/);
   });
 
   it("names a lack of hosts for the flavor", async ({ onTestFinished }) => {
