@@ -6,7 +6,8 @@ import { imageReference } from "../../constructs/spec/component-images.js";
 import { choice } from "../../constructs/spec/spellings.js";
 import { UserError } from "../base/user-error.js";
 import { mirrorChart, mirrorHelm } from "../helm/mirror.js";
-import { hostArchitecture, withMirrorLock } from "../mirror/build.js";
+import { hostArchitecture } from "../mirror/artefact.js";
+import { withMirrorLock } from "../mirror/build.js";
 import { type ExtraImageOptions, mirrorExtraImages } from "../mirror/extra-images.js";
 import type { Flag, FlagValues } from "./command.js";
 

@@ -3,8 +3,8 @@
 import { join, resolve } from "node:path";
 import { choice } from "../../constructs/spec/spellings.js";
 import { UserError } from "../base/user-error.js";
-import type { Architecture } from "../mirror/artefact.js";
-import { buildMirror, hostArchitecture, type Source } from "../mirror/build.js";
+import { type Architecture, hostArchitecture } from "../mirror/artefact.js";
+import { buildMirror, type Source } from "../mirror/build.js";
 import { cacheRoot } from "../mirror/cache.js";
 import { serveMirror } from "../mirror/serve.js";
 import { verifyMirror } from "../mirror/verify.js";

@@ -5,6 +5,8 @@ import type { Components } from "./versions.js";
 export const architectures = ["amd64", "arm64"] as const;
 export type Architecture = (typeof architectures)[number];
 
+export const hostArchitecture = (): Architecture => (process.arch === "arm64" ? "arm64" : "amd64");
+
 export interface GoBuild {
   readonly module: string;
   readonly version: string;

@@ -1,24 +1,19 @@
 // Builds a mirror for one or more Kubernetes versions. Finished items are recognized by name and content, so an interrupted build
 // resumes.
-import { createWriteStream } from "node:fs";
 import { chmod, mkdir } from "node:fs/promises";
-import { dirname, join, relative } from "node:path";
-import { pipeline } from "node:stream/promises";
-import { createGzip } from "node:zlib";
+import { join, relative } from "node:path";
 import { type Clock, systemClock } from "../base/clock.js";
-import { type Architecture, artefactsOf } from "./artefact.js";
+import { type Architecture, artefactsOf, hostArchitecture } from "./artefact.js";
 import { deleteCorruptBlobs } from "./blobs.js";
-import { cacheRoot, createAtomically, exists, linkOrCopy, sweepParts, withLock } from "./cache.js";
+import { cacheRoot, exists, sweepParts, withLock } from "./cache.js";
 import { readContents, recordFile, recordImage } from "./contents.js";
 import { MirrorFailed } from "./errors.js";
 import { createFetcher, type Fetcher, UpstreamFailed } from "./fetcher.js";
-import { buildGoModule } from "./go-module.js";
-import { buildImage } from "./images.js";
 import { type MirroredImage, readImage } from "./oci.js";
-import { buildsOf, type FileItem, type Item, itemsOf, type Source, stateOf } from "./plan.js";
+import { type Item, itemsOf, type Source, stateOf } from "./plan.js";
 import { pullImage } from "./registry.js";
-import { describeSubstitute, resolveSubstitute } from "./substitute.js";
-import { tarOf } from "./tar.js";
+import { buildFromSource } from "./source-build.js";
+import { describeSubstitute } from "./substitute.js";
 import { missingTools } from "./tools.js";
 import { fetchUpstream } from "./upstream.js";
 import type { Components } from "./versions.js";
@@ -66,8 +61,6 @@ export interface BuiltMirror {
   readonly images: ReadonlyMap<string, readonly MirroredImage[]>;
 }
 
-export const hostArchitecture = (): Architecture => (process.arch === "arm64" ? "arm64" : "amd64");
-
 interface Run {
   readonly options: BuildOptions;
   readonly root: string;
@@ -77,8 +70,6 @@ interface Run {
   /** Hosts that did not respond. They are skipped for the rest of this run. */
   readonly unreachableHosts: Set<string>;
 }
-
-type Note = (note: string) => void;
 
 async function fetchItem(run: Run, item: Item): Promise<void> {
   const { folder, arch, fetcher } = run;
@@ -108,29 +99,6 @@ async function tryUpstream(run: Run, item: Item, onFallback: (reason: string) =>
     onFallback(`upstream cannot be used (${cause.message})`);
     return false;
   }
-}
-
-async function packFile(run: Run, item: FileItem, note: Note): Promise<void> {
-  const { root, folder, arch, options } = run;
-  const target = join(folder, item.name);
-  await mkdir(dirname(target), { recursive: true });
-  const files: { from: string; to: string }[] = [];
-  for (const part of item.parts) {
-    const built = await buildGoModule(root, part.build, arch, part.binaries, note, options.signal);
-    for (const name of part.binaries) files.push({ from: join(built, name), to: `${part.prefix}${name}` });
-  }
-  const [first] = files;
-  if (item.parts[0].form === "binary" && first) await linkOrCopy(first.from, target);
-  else await createAtomically(target, (temporary) => pipeline(tarOf(files), createGzip({ level: 1 }), createWriteStream(temporary)));
-  await recordFile(folder, item.name, "gomod", item.recipe);
-}
-
-async function buildItem(run: Run, item: Item, note: Note): Promise<void> {
-  if (item.kind === "file") return packFile(run, item, note);
-  const { root, folder, arch, options } = run;
-  const { digest } = await buildImage(root, folder, item.image, arch, note, options.signal);
-  const { recipe, builtFrom } = item;
-  await recordImage(folder, item.name, arch, { digest, source: "gomod", recipe, ...(builtFrom ? { builtFrom } : {}) });
 }
 
 async function checkBuildable({ arch, options }: Run, reason: string): Promise<void> {
@@ -178,18 +146,10 @@ async function fillVersion(run: Run, c: Components): Promise<void> {
       finish(item);
     else toBuild.push(item);
   }
-  const [first] = toBuild;
-  if (!first) return;
+  if (toBuild.length === 0) return;
   await options.beforeBuild?.();
   await checkBuildable(run, reason);
-  const resolved: Item[] = [];
-  for (const item of toBuild) resolved.push(await resolveSubstitute(run.root, item, c, (note) => report(item, note), options.signal));
-  for (const { build, wanted } of buildsOf(resolved))
-    await buildGoModule(run.root, build, arch, wanted, (note) => report(first, note), options.signal);
-  for (const item of resolved) {
-    await buildItem(run, item, (note) => report(item, note));
-    finish(item);
-  }
+  await buildFromSource({ root: run.root, folder, arch, signal: options.signal, note: report, finish }, c, toBuild);
 }
 
 /** The images of a version in a mirror that has been built. */

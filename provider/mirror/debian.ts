@@ -1,6 +1,7 @@
 // Builds Debian root file systems with mmdebstrap, for the machine image and for container images that need system tools.
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import type { Architecture } from "./artefact.js";
 import { createAtomically, hashOf, matchesChecksum, writeChecksum } from "./cache.js";
 import { runProgram } from "./program.js";
 
@@ -40,14 +41,18 @@ export const machinePackages = [
   "less",
 ] as const;
 
-/** The path of a root file system tar. It is built once for each suite, package list and host architecture. */
+/**
+ * The path of a root file system tar. It is built once for each suite, package list and architecture.
+ * `foreign` is an architecture other than the host's, for which the kernel must have an emulator registered.
+ */
 export async function debianRootfs(
   root: string,
   packages: readonly string[],
   log: (line: string) => void,
   signal: AbortSignal,
+  foreign?: Architecture,
 ): Promise<string> {
-  const path = join(root, "debian", `${suite}-${hashOf([packages, excluded, process.arch])}.tar`);
+  const path = join(root, "debian", `${suite}-${hashOf([packages, excluded, foreign ?? process.arch])}.tar`);
   if (await matchesChecksum(path)) return path;
   await mkdir(dirname(path), { recursive: true });
   const begun = Date.now();
@@ -55,6 +60,7 @@ export async function debianRootfs(
   const options = [
     "--variant=minbase",
     "--format=tar",
+    ...(foreign ? [`--architectures=${foreign}`] : []),
     `--include=${packages.join(",")}`,
     '--aptopt=Acquire::Languages "none"',
     ...excluded.map((path) => `--dpkgopt=path-exclude=${path}`),

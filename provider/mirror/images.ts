@@ -3,7 +3,7 @@
 import { createReadStream } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type Architecture, type GoBuild, imageBuilds, kubernetesBuild } from "./artefact.js";
+import { type Architecture, type GoBuild, hostArchitecture, imageBuilds, kubernetesBuild } from "./artefact.js";
 import { createAtomically, hashOf, matchesChecksum, sha256Of, writeChecksum } from "./cache.js";
 import { debianRootfs, networkPackages } from "./debian.js";
 import { buildGoModule } from "./go-module.js";
@@ -89,14 +89,19 @@ export function imageRecipes(c: Components): readonly ImageRecipe[] {
   ];
 }
 
-async function buildPause(root: string, signal: AbortSignal): Promise<string> {
-  const folder = join(root, "pause", hashOf(pauseSource));
+/** Debian's and Ubuntu's names of the cross compilers. */
+export const crossCompilers: Readonly<Record<Architecture, string>> = { amd64: "x86_64-linux-gnu-gcc", arm64: "aarch64-linux-gnu-gcc" };
+
+async function buildPause(root: string, signal: AbortSignal, foreign?: Architecture): Promise<string> {
+  const folder = join(root, "pause", hashOf(pauseSource), foreign ?? "");
   const binary = join(folder, "pause");
   if (await matchesChecksum(binary)) return binary;
   await mkdir(folder, { recursive: true });
   await writeFile(join(folder, "pause.c"), pauseSource);
   await createAtomically(binary, async (temporary) => {
-    await runProgram("gcc", ["-static", "-Os", "-s", "-o", temporary, join(folder, "pause.c")], { signal });
+    await runProgram(foreign ? crossCompilers[foreign] : "gcc", ["-static", "-Os", "-s", "-o", temporary, join(folder, "pause.c")], {
+      signal,
+    });
   });
   await writeChecksum(binary);
   return binary;
@@ -112,12 +117,13 @@ export async function buildImage(
   signal: AbortSignal,
 ): Promise<MirroredImage> {
   const { build, name } = recipe;
+  const foreign = arch === hostArchitecture() ? undefined : arch;
   const binary =
-    build === "pause" ? await buildPause(root, signal) : join(await buildGoModule(root, build, arch, [name], log, signal), name);
+    build === "pause" ? await buildPause(root, signal, foreign) : join(await buildGoModule(root, build, arch, [name], log, signal), name);
   const store = join(root, "layers");
   const layers: Layer[] = [];
   if (recipe.debian) {
-    const base = await debianRootfs(root, networkPackages, log, signal);
+    const base = await debianRootfs(root, networkPackages, log, signal, foreign);
     layers.push(await writeLayer(store, ["rootfs", base, packing], () => createReadStream(base)));
   }
   const content = await sha256Of(binary);

@@ -2,7 +2,7 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Program } from "../terraform/runner/find.js";
-import { hostArchitecture } from "./build.js";
+import { hostArchitecture } from "./artefact.js";
 import { cacheRoot, withLock } from "./cache.js";
 import { buildGoModule } from "./go-module.js";
 

@@ -2,8 +2,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { artefactsOf, type GoBuild, kubernetesBuild } from "../../provider/mirror/artefact.js";
-import { hostArchitecture } from "../../provider/mirror/build.js";
+import { artefactsOf, type GoBuild, hostArchitecture, kubernetesBuild } from "../../provider/mirror/artefact.js";
 import { createAtomically, exists } from "../../provider/mirror/cache.js";
 import { buildGoModule, compilerEnv, compilerFlags, wrapperGoMod } from "../../provider/mirror/go-module.js";
 import { runProgram } from "../../provider/mirror/program.js";

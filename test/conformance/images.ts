@@ -1,7 +1,7 @@
 // Substitutes for the images that the conformance tests start, under the names that the tests' own table gives them.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { hostArchitecture } from "../../provider/mirror/build.js";
+import { hostArchitecture } from "../../provider/mirror/artefact.js";
 import { linkOrCopy, writeAtomic } from "../../provider/mirror/cache.js";
 import type { Layer } from "../../provider/mirror/layer.js";
 import { blobPath, digestOf, type MirroredImage, manifestType, splitReference, tagManifest } from "../../provider/mirror/oci.js";

@@ -2,8 +2,7 @@
 // cache.
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { GoBuild } from "../../provider/mirror/artefact.js";
-import { hostArchitecture } from "../../provider/mirror/build.js";
+import { type GoBuild, hostArchitecture } from "../../provider/mirror/artefact.js";
 import { cacheRoot, withLock } from "../../provider/mirror/cache.js";
 import { buildGoModule } from "../../provider/mirror/go-module.js";
 import { onPath } from "../../provider/terraform/runner/find.js";

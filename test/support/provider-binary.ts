@@ -2,7 +2,7 @@
 // not where tests can fetch them.
 import { link, mkdir, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { hostArchitecture } from "../../provider/mirror/build.js";
+import { hostArchitecture } from "../../provider/mirror/artefact.js";
 import { exists } from "../../provider/mirror/cache.js";
 import { builtProgram } from "./built-module.js";
 

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { UserError } from "../../base/user-error.js";
 import type { Probe } from "../../clouds/local/engine.js";
-import { hostArchitecture } from "../../mirror/build.js";
+import { hostArchitecture } from "../../mirror/artefact.js";
 import { buildTools, isInstalled } from "../../mirror/tools.js";
 
 export interface Host {

@@ -1,7 +1,8 @@
 // A kubectl that runs on this computer. The mirror holds only Linux binaries, which are for the machines.
 import { chmod, mkdir, rm, symlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { hostArchitecture, mirroredBinary } from "../../mirror/build.js";
+import { hostArchitecture } from "../../mirror/artefact.js";
+import { mirroredBinary } from "../../mirror/build.js";
 import { matchesChecksum, withLock, writeChecksum } from "../../mirror/cache.js";
 import { download, fetchText } from "../../mirror/download.js";
 import { createFetcher, UpstreamFailed } from "../../mirror/fetcher.js";

@@ -9,7 +9,7 @@ import { defaultHost, type Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import { engineFolder, type FreeSpace, freeAt } from "../../clouds/local/free-space.js";
 import { filterOf } from "../../clouds/local/labels.js";
-import { hostArchitecture } from "../../mirror/build.js";
+import { hostArchitecture } from "../../mirror/artefact.js";
 import { cacheRoot } from "../../mirror/cache.js";
 import { readContents } from "../../mirror/contents.js";
 import { machineImageTag, machineRecipe, recipeLabel } from "../../mirror/machine-image.js";

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { hostArchitecture } from "../../mirror/build.js";
+import { hostArchitecture } from "../../mirror/artefact.js";
 import { cacheRoot } from "../../mirror/cache.js";
 import { unpackTo } from "../../mirror/unpack.js";
 import { onPath } from "../../terraform/runner/find.js";

@@ -8,7 +8,7 @@ import { extrasFrom, mirrorExtras } from "../../../provider/cli/mirror-addons.js
 import { applyParts, removeParts } from "../../../provider/cluster/core/install-parts.js";
 import { helmArchiveOf } from "../../../provider/helm/program.js";
 import { configMap } from "../../../provider/kube/object.js";
-import { hostArchitecture } from "../../../provider/mirror/build.js";
+import { hostArchitecture } from "../../../provider/mirror/artefact.js";
 import { readContents } from "../../../provider/mirror/contents.js";
 import { writeLayer } from "../../../provider/mirror/layer.js";
 import { writeImage } from "../../../provider/mirror/oci.js";

@@ -1,7 +1,8 @@
 import { chmod, readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { type BuildOptions, buildMirror, hostArchitecture, mirroredBinary, type Progress } from "../../../provider/mirror/build.js";
+import { hostArchitecture } from "../../../provider/mirror/artefact.js";
+import { type BuildOptions, buildMirror, mirroredBinary, type Progress } from "../../../provider/mirror/build.js";
 import { readContents } from "../../../provider/mirror/contents.js";
 import { itemsOf } from "../../../provider/mirror/plan.js";
 import { verifyMirror } from "../../../provider/mirror/verify.js";

@@ -4,8 +4,9 @@ import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { extract } from "tar-stream";
 import { describe, expect, it } from "vitest";
+import { hostArchitecture } from "../../../provider/mirror/artefact.js";
 import { bakeScript } from "../../../provider/mirror/bake-script.js";
-import { buildMirror, hostArchitecture } from "../../../provider/mirror/build.js";
+import { buildMirror } from "../../../provider/mirror/build.js";
 import {
   type BakeRequest,
   ensureMachineImage,

@@ -4,7 +4,8 @@ import { mkdtemp, readdir, readFile, rename, rm, stat, utimes, writeFile } from 
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
-import { buildMirror, hostArchitecture } from "../../../provider/mirror/build.js";
+import { hostArchitecture } from "../../../provider/mirror/artefact.js";
+import { buildMirror } from "../../../provider/mirror/build.js";
 import { verifyMirror } from "../../../provider/mirror/verify.js";
 import { componentsOf, defaultVersion } from "../../../provider/mirror/versions.js";
 

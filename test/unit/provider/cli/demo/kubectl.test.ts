@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { linkKubectl } from "../../../../../provider/cli/demo/kubectl.js";
-import { hostArchitecture } from "../../../../../provider/mirror/build.js";
+import { hostArchitecture } from "../../../../../provider/mirror/artefact.js";
 import { ChecksumMismatch } from "../../../../../provider/mirror/fetcher.js";
 import { componentsOf, defaultVersion } from "../../../../../provider/mirror/versions.js";
 import { openWorld } from "../../../../support/open-world.js";

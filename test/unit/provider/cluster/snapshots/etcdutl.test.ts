@@ -5,7 +5,7 @@ import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import { expect, it } from "vitest";
 import { findEtcdutl } from "../../../../../provider/cluster/snapshots/etcdutl.js";
-import { hostArchitecture } from "../../../../../provider/mirror/build.js";
+import { hostArchitecture } from "../../../../../provider/mirror/artefact.js";
 import { tarOf } from "../../../../../provider/mirror/tar.js";
 import { put, scratch } from "../../mirror/fixture.js";
 
