@@ -1,4 +1,5 @@
 // Three control planes that lose machines and disks in every way a terminal offers, with a client at work all the time.
+// three-control-planes.test.ts has the loss of one machine whose disk stays.
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { Access } from "../../provider/kube/access.js";
 import { connect, type KubeClient } from "../../provider/kube/client.js";
@@ -74,17 +75,6 @@ afterEach(async ({ task }) => {
 }, 60_000);
 
 describe("a control plane of three", () => {
-  it("has its initial member replaced on demand", async () => {
-    await apply(`-replace=${await machineAddress("a")}`);
-    await whole();
-  });
-
-  it("gets a machine back that was deleted by hand", async () => {
-    await must(run("docker", ["rm", "-f", machine("b")]));
-    await apply();
-    await whole();
-  });
-
   it("gets a machine and its etcd disk back: the empty replacement joins under its own name", async () => {
     await must(run("docker", ["rm", "-f", machine("c")]));
     const [disk] = (await must(run("docker", ["volume", "ls", "-q", "--filter", `label=honest-paas.dev/cluster=${name}`]))).stdout
