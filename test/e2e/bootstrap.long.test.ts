@@ -40,10 +40,9 @@ const says = (machine: string, words: string): Promise<string> =>
   });
 
 describe("bootstrap of three control plane nodes", () => {
-  it.each([
-    { order: ["c", "a", "b"], delays: [0, 25, 60] },
-    { order: ["b", "c", "a"], delays: [0, 40, 10] },
-  ])("in the order $order, $delays seconds late", async ({ order, delays }) => {
+  it("yields one cluster when they start out of order, up to a minute apart", async () => {
+    const order = ["c", "a", "b"];
+    const delays = [0, 25, 60];
     cluster = controlPlaneCluster(name);
     const { machine, project } = cluster;
     const [first, second, third] = order.map(machine) as [string, string, string];

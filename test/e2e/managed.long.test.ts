@@ -1,20 +1,19 @@
 // What the README of examples/hcl-local promises, change by change, on real machines: each apply does what its plan listed,
 // the plan after it is empty, and machines that no line names are the same ones. The steps build on each other, in order.
+// It runs OpenTofu, and managed.test.ts Terraform. The upgrade and stopped machines are in openstack/honest-cluster.test.ts.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Access } from "../../provider/kube/access.js";
-import { startWriter, type Written } from "../support/api-writer.js";
 import { eventually, run, summaryOf } from "../support/demo-project.js";
 import { type HclProject, hclProject } from "../support/hcl-project.js";
 import { openTofu } from "../support/open-tofu.js";
-import { connectTo } from "../support/skew-watcher.js";
 import { must } from "../support/user-project.js";
 
 const name = "e2e-life";
-const [from, to] = ["1.36.3", "1.37.2"];
 
 let project: HclProject;
 beforeAll(async () => {
-  project = await hclProject(name);
+  const { missing, path } = await openTofu();
+  if (missing) throw new Error(missing);
+  project = await hclProject(name, path);
 }, 300_000);
 afterAll(() => project?.close(), 600_000);
 
@@ -50,22 +49,6 @@ async function go(count: number): Promise<readonly string[]> {
   return lines;
 }
 
-/** What a client sees of the API meanwhile. */
-async function during(change: () => Promise<void>): Promise<Written> {
-  const { admin_access } = await project.state("honest_cluster.this");
-  const client = connectTo(admin_access as Access);
-  const writer = startWriter(client);
-  let written: Written;
-  try {
-    await change();
-  } finally {
-    written = await writer.stop();
-    await client.close();
-  }
-  console.log(JSON.stringify(written));
-  return written;
-}
-
 describe("a managed cluster with two groups", () => {
   it("is bootstrapped by one apply", async () => {
     expect(await go(3)).toEqual(["create cp/a", "create group/batch/a/0", "create group/workers/a/0"]);
@@ -82,13 +65,6 @@ describe("a managed cluster with two groups", () => {
     expect(await go(5)).toEqual([]);
     const taints = (await project.nodes()).flatMap(({ spec }) => spec.taints ?? []).filter(({ key }) => key === "example.org/batch");
     expect(taints).toEqual([expect.objectContaining({ effect: "PreferNoSchedule" })]);
-  });
-
-  it("starts a worker and a control plane again that somebody stopped", async () => {
-    const [worker, controlPlane] = ["group/workers/a/0", "cp/b"];
-    const all = await containers();
-    await must(run("docker", ["stop", all.get(worker) ?? "", all.get(controlPlane) ?? ""]));
-    expect(await go(5)).toEqual([`update ${controlPlane}`, `update ${worker}`]);
   });
 
   it("spreads a group over another zone by a machine more", async () => {
@@ -111,24 +87,8 @@ describe("a managed cluster with two groups", () => {
     expect(pods.filter((most) => most === "42")).toHaveLength(1);
   });
 
-  it("goes to the next minor by one apply, while its API serves", async () => {
-    const all = [...(await containers()).keys()].sort();
-    project.change(`"${from}"`, `"${to}"`);
-    const seen = await during(async () => {
-      expect(await go(all.length)).toEqual(all.map((one) => `replace ${one}`));
-    });
-    expect(seen).toMatchObject({ lost: [], failedTwice: 0 });
-    expect((await project.nodes()).map((node) => summaryOf(node).version)).toEqual(all.map(() => `v${to}`));
+  it("has kept its data, and is destroyed without leaving anything", async () => {
     expect(await project.kubectl("get", "configmap", "sentinel", "-o", "jsonpath={.data.value}")).toBe("kept");
-  }, 1_800_000);
-
-  it("is destroyed and leaves nothing", () => project.close(), 600_000);
-
-  it("is created and destroyed under OpenTofu", async (context) => {
-    const { missing, path } = await openTofu();
-    context.skip(missing !== null, missing ?? "");
-    project = await hclProject(name, path);
-    expect(await go(3)).toHaveLength(3);
     await project.close();
-  }, 900_000);
+  });
 });

@@ -1,5 +1,5 @@
-// A control plane goes from its machines to a shard, to another shard and back, under a writer and a watcher: once with one member and
-// once with three. HONEST_KEEP names a folder that keeps the shards and clusters for the next run.
+// A control plane of three goes from its machines to a shard, to another shard and back, under a writer and a watcher.
+// migration-managed.long.test.ts does the same with one member. HONEST_KEEP names a folder that keeps the shards and cluster for the next run.
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Management, managementCluster, weighWorkers } from "../support/hosted/management.js";
@@ -25,7 +25,8 @@ afterAll(async () => {
   await management.close();
 });
 
-describe.each([1, 3])("with %i members", (replicas) => {
+describe("with three members", () => {
+  const replicas = 3;
   const cluster = workloadCluster(`e2e-move${replicas}`, keep && join(keep, String(replicas)));
   const home = (name: string): Home => shards[name] ?? null;
 

@@ -22,7 +22,7 @@ async function dnsThatRuns(): Promise<readonly string[]> {
   return [...new Set(got.stdout.split("\n").filter(Boolean))];
 }
 
-// the first run compiles that version
+// outside .ci/long, the first run compiles that version
 beforeAll(() => cluster.make(), 2_700_000);
 afterAll(() => cluster.close(), 300_000);
 

@@ -1,11 +1,12 @@
 // A user's own project to the end: the packed tarball in an empty folder, the README's program and commands word for
-// word, kubectl; then away with it. With CDK Terrain, under the newest Node.js.
+// word, kubectl; then away with it. With CDK Terrain and OpenTofu, under the newest Node.js.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { leftovers, run } from "../support/demo-project.js";
 import { kubectlFolder } from "../support/kubectl.js";
+import { openTofu } from "../support/open-tofu.js";
 import { must, packTarball, readmeCommands, smallProgram, type UserProject, userProject } from "../support/user-project.js";
 import { nodeFolder } from "../tools/node-releases.mjs";
 
@@ -18,7 +19,10 @@ beforeAll(async () => {
   const tools = await kubectlFolder();
   kubectl = join(tools, "kubectl");
   const tarball = await packTarball(temporary);
-  project = await userProject({ tarball, kit: "cdktn", program: smallProgram("cdktn", name), name, path: [nodeFolder(24), tools] });
+  const tofu = await openTofu();
+  if (tofu.missing) throw new Error(tofu.missing);
+  const path = [nodeFolder(24), dirname(tofu.path), tools];
+  project = await userProject({ tarball, kit: "cdktn", program: smallProgram("cdktn", name), name, path, terraform: tofu.path });
 }, 300_000);
 
 afterAll(async () => {
@@ -29,9 +33,9 @@ afterAll(async () => {
   expect(await leftovers(name)).toEqual([]);
 }, 300_000);
 
-describe("a user's own project, with cdktn", () => {
+describe("a user's own project, with cdktn and OpenTofu", () => {
   it("makes a cluster by the README's commands, and kubectl lists its two nodes, Ready", async () => {
-    const done = await must(project.shell(readmeCommands(name)));
+    const done = await must(project.shell(readmeCommands(name).replaceAll("terraform", "tofu")));
     const nodes = done.stdout.split("\n").filter((line) => / v1\.36\.3$/.test(line.trim()));
     expect(nodes, done.stdout).toHaveLength(2);
     for (const node of nodes) expect(node).toMatch(/ Ready /);
