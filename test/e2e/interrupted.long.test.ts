@@ -3,7 +3,7 @@
 import { afterAll, expect, it } from "vitest";
 import { demoProject, leftovers, run } from "../support/demo-project.js";
 
-const name = "e2e-cut-often";
+const name = "e2e-killed-demo";
 const project = demoProject(name);
 afterAll(async () => {
   await project.destroy();
