@@ -27,14 +27,11 @@ interface State {
 /** `workers`: for a cluster that does not exist yet. */
 export function managementCluster(workers = 1): Promise<Management> {
   const kept = process.env.HONEST_MANAGEMENT;
-  if (kept) return open(basename(kept), "10.97.0.0/24", workers, kept);
-  // files that run at the same time each have their own
-  const worker = Number(process.env.VITEST_POOL_ID ?? 1);
-  return open(`e2e-management${worker}`, `10.97.${100 + worker}.0/24`, workers);
+  return kept ? open(basename(kept), "10.97.0.0/24", workers, kept) : open("e2e-management", "10.97.1.0/24", workers);
 }
 
 /** In a network of its own. It is never kept. */
-export const secondManagementCluster = (): Promise<Management> => open("e2e-management-far", "10.97.3.0/24", 1);
+export const secondManagementCluster = (): Promise<Management> => open("e2e-management2", "10.97.3.0/24", 1);
 
 async function open(name: string, cidr: string, workers: number, kept?: string): Promise<Management> {
   const cluster = workloadCluster(name, kept);
