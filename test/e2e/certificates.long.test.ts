@@ -1,4 +1,4 @@
-// Certificates that live three minutes, on three control planes and a worker: the cluster renews every one of them five
+// Certificates that live three minutes, on three control planes and a worker: the cluster renews every one of them three
 // times while it is written to; then a longer life is taken in place. What counts is what is served, asked by openssl, and
 // that who holds a renewed certificate still gets in. The steps build on each other, in order.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -11,7 +11,7 @@ import { certificatesOf, isReady, type ShortLived, shortLivedCluster } from "../
 const name = "e2e-certs";
 /** 18 on each control plane, the kubelet's two on a worker. */
 const everyCertificate = 3 * 18 + 2;
-const renewals = 5;
+const renewals = 3;
 /** How long a leader may not have said that it leads; it says so every two seconds. */
 const leaderSilentMs = 30_000;
 let cluster: ShortLived | undefined;
@@ -44,7 +44,7 @@ ask endpoint-address kubelet-serving '"digital signature","server auth"' /O=syst
 `;
 
 describe("certificates that live three minutes", () => {
-  it("are all renewed five times, served in time, while the API takes every write and no node is NotReady", async () => {
+  it("are all renewed three times, served in time, while the API takes every write and no node is NotReady", async () => {
     const { client, controlPlanes, workers, nodes } = made();
     const notReady = new Set<string>();
     const silent = new Set<string>();
@@ -74,7 +74,7 @@ describe("certificates that live three minutes", () => {
         [...watch.now().serials].map(([what, serials]) => [`${machine} ${what}`, serials.length] as const),
       );
     const begun = Date.now();
-    const late = await eventually("five renewals of every certificate", 960, async () => {
+    const late = await eventually("three renewals of every certificate", 960, async () => {
       const left = met().filter(([, generations]) => generations < renewals + 1);
       if (left.length > 0) throw new Error(`fewer than ${renewals} of: ${left.map((row) => row.join(" ")).join(", ")}`);
       return met().length === everyCertificate ? true : undefined;

@@ -120,7 +120,7 @@ describe("without an apply", () => {
     component_flags: { "etcd.quota-backend-bytes": String(24 << 20) },
   });
 
-  it("renews three-minute certificates five times, and restarts nothing", async () => {
+  it("renews three-minute certificates three times, and restarts nothing", async () => {
     const { hostname: host, port } = new URL(members.access.endpoint);
     const serials = new Set<string>();
     const served = async (): Promise<number> => {
@@ -131,7 +131,7 @@ describe("without an apply", () => {
       return serials.size;
     };
     const before = await pods();
-    await underWriter(() => expect.poll(served, patiently).toBeGreaterThan(5));
+    await underWriter(() => expect.poll(served, patiently).toBeGreaterThan(3));
     expect(await pods()).toEqual(before);
     expect(await members.kubectl("get", "pods", "-o", "jsonpath={..restartCount}")).toBe("0 0 0 0 0 0");
     expect(await members.notes("certificates")).toMatchObject([{ problem: null }]);

@@ -99,15 +99,9 @@ describe("a control plane of three", () => {
     await whole();
   });
 
-  it("goes one by one when all three are to be replaced in one apply", async () => {
-    const replaced = await Promise.all(letters.map(machineAddress));
-    await apply(...replaced.map((address) => `-replace=${address}`));
-    await whole();
-  });
-
-  it("goes one by one when all three are tainted", async () => {
-    for (const letter of letters) await must(project.terraform(["taint", await machineAddress(letter)]));
-    await apply();
+  it("goes one by one when one apply replaces two tainted machines and a third on request", async () => {
+    for (const letter of ["a", "c"]) await must(project.terraform(["taint", await machineAddress(letter)]));
+    await apply(`-replace=${await machineAddress("b")}`);
     await whole();
   });
 });

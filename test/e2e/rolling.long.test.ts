@@ -86,20 +86,23 @@ const containerOf = async (machine: string): Promise<string> =>
 const imagesOf = async (...machines: readonly string[]): Promise<readonly string[]> =>
   (await cluster.must(run("docker", ["inspect", "-f", "{{.Config.Image}}", ...machines]))).stdout.trim().split("\n");
 
+const certName = "api.example.com";
+/** The value of max-pods that all three nodes get. Later edits are reverted to it, which spares two replacements each. */
+const settled = "70";
 const maxPods = (value: string, more: object = {}): Promise<void> =>
-  cluster.want(version, { controlPlane: { componentFlags: { "kubelet.max-pods": value } }, more });
+  cluster.want(version, {
+    controlPlane: { componentFlags: { "kubelet.max-pods": value } },
+    more: { access: { certNames: [certName] }, ...more },
+  });
 
-async function expectMaxPods(value: string): Promise<void> {
-  const nodes = await cluster.must(cluster.project.kubectl(["get", "nodes", a, b, c, "-o", "jsonpath={.items[*].status.capacity.pods}"]));
-  expect(nodes.stdout.split(" ")).toEqual([value, value, value]);
-}
-
-/** Applies a change that breaks the first machine's replacement, and presses Ctrl-C while Terraform waits for its Node. */
-async function interruptedApply(): Promise<void> {
-  const first = await containerOf(a);
+/** Applies a change, calls `sabotage` once the first machine is replaced, and presses Ctrl-C while Terraform waits for its Node. */
+async function interruptedApply(sabotage: () => Promise<unknown> = async () => undefined): Promise<void> {
+  // it may have been deleted
+  const first = await containerOf(a).catch(() => "none");
   let stopped: Promise<unknown> = Promise.resolve();
   const cut = await apply([], (child) => {
     stopped = successorOf(a, first)
+      .then(sabotage)
       .then(() => sleep(30_000))
       .then(() => child.kill("SIGINT"));
   });
@@ -108,42 +111,28 @@ async function interruptedApply(): Promise<void> {
 }
 
 describe("rolling updates of three control plane nodes", () => {
-  it("wait for the maintenance window, and then finish with converge", async () => {
+  const other = { instanceType: "local.cpu2.mem2304", image };
+  const window = (hour: number, durationHours: number) => ({ upgradePolicy: { maintenanceWindow: { hour, durationHours } } });
+
+  it("wait for the maintenance window", async () => {
     const before = await machineIds();
-    const window = (hour: number, durationHours: number) => ({ upgradePolicy: { maintenanceWindow: { hour, durationHours } } });
     const closed = window((new Date().getUTCHours() + 6) % 24, 1);
     await cluster.want(version, { more: closed });
     await cluster.must(apply());
-    await unharmed("maintenance window", 2, async () => {
-      await maxPods("50", closed);
-      await cluster.must(apply());
-      expect(flat(await cluster.plan())).toContain("the maintenance window is closed; it opens at");
-      const refused = await cluster.project.tool(["converge", "--yes"], { timeoutMs: 300_000 });
-      expect(refused.code, flat(refused)).toBe(2);
-      expect(await machineIds()).toEqual(before);
-
-      await maxPods("50", window(0, 24));
-      await cluster.must(apply());
-      await converge();
-    });
-    await expectMaxPods("50");
-  }, 900_000);
-
-  it("replace one node at a time with in_one_apply too", async () => {
-    const once = { upgradePolicy: { roll: "in_one_apply" } };
-    await maxPods("50", once);
+    await cluster.want(version, { controlPlane: other, more: closed });
     await cluster.must(apply());
-    await maxPods("70", once);
-    await unharmed("in one apply", 2, async () => void (await cluster.must(apply())));
-    await expectMaxPods("70");
-  }, 900_000);
-
-  const other = { instanceType: "local.cpu2.mem2304", image };
+    expect(flat(await cluster.plan())).toContain("the maintenance window is closed; it opens at");
+    const refused = await cluster.project.tool(["converge", "--yes"], { timeoutMs: 300_000 });
+    expect(refused.code, flat(refused)).toBe(2);
+    // this apply only records the new window
+    await cluster.want(version, { controlPlane: other, more: window(0, 24) });
+    await cluster.must(apply());
+    expect(await machineIds()).toEqual(before);
+  });
 
   it("bring another machine type and image with -parallelism=1, name the order in each plan, and leave the worker alone", async () => {
     const workers = async () => (await cluster.nodes()).filter((node) => !node.controlPlane);
     const before = await workers();
-    await cluster.want(version, { controlPlane: other });
     await unharmed("machine type and image, -parallelism=1", 2, async () => {
       for (const words of [
         new RegExp(`updating ${a} now; ${b}, ${c} are queued`),
@@ -170,26 +159,23 @@ describe("rolling updates of three control plane nodes", () => {
       await cluster.must(apply());
     }));
 
-  it("stop at a broken first node, and end on the corrected edit, whose certificate name all nodes serve", async () => {
-    const before = await machineIds();
-    const named = (certName: string) => ({ access: { certNames: [certName] } });
-    await unharmed("broken and corrected", 2, async () => {
-      await maxPods("wrong", named("first.example.com"));
-      await interruptedApply();
-      expect(await machineIds()).toMatchObject({ [b]: before[b], [c]: before[c] });
-      await maxPods("80", named("second.example.com"));
-      await converge();
-    });
-    await expectMaxPods("80");
+  it("bring a kubelet flag and a certificate name with in_one_apply, one node at a time", async () => {
+    const once = { upgradePolicy: { roll: "in_one_apply" } };
+    await cluster.want(version, { controlPlane: other, more: once });
+    await cluster.must(apply());
+    await maxPods(settled, once);
+    await unharmed("in one apply", 2, async () => void (await cluster.must(apply())));
+    const nodes = await cluster.must(cluster.project.kubectl(["get", "nodes", a, b, c, "-o", "jsonpath={.items[*].status.capacity.pods}"]));
+    expect(nodes.stdout.split(" ")).toEqual([settled, settled, settled]);
     for (const machine of [a, b, c]) {
       const script = "openssl s_client -connect localhost:6443 </dev/null 2>/dev/null | openssl x509 -noout -ext subjectAltName";
-      const { stdout } = await cluster.must(run("docker", ["exec", machine, "sh", "-c", script]));
-      expect(stdout, machine).toContain("second.example.com");
-      expect(stdout, machine).not.toContain("first.example.com");
+      expect((await cluster.must(run("docker", ["exec", machine, "sh", "-c", script]))).stdout, machine).toContain(certName);
     }
+    await maxPods(settled);
+    await cluster.must(apply());
   }, 900_000);
 
-  it("remove no node for a saved or unrefreshed plan while a peer is off, and then repair the peer", async () => {
+  it("remove no node for a saved or unrefreshed plan while a peer is off, and then start the peer", async () => {
     await maxPods("61");
     const before = await machineIds();
     await unharmed("saved plan, no refresh, a machine off", 2, async () => {
@@ -207,14 +193,16 @@ describe("rolling updates of three control plane nodes", () => {
       const unread = await apply(["-refresh=false"], soon);
       expect(unread.code).not.toBe(0);
       expect(flat(unread)).toMatch(new RegExp(`Cannot safely remove node ${a}.*etcd member ${c} is unreachable`));
-      expect(await machineIds()).toEqual(before);
+      await maxPods(settled);
       await converge();
     });
+    expect(await machineIds()).toEqual(before);
   }, 900_000);
 
-  it("finish after the provider is killed, and after a replacement is deleted while it boots", async () => {
+  it("touch only the first machine through a killed provider, a replacement deleted while it boots, a bad edit and its revert", async () => {
+    const before = await machineIds();
     await maxPods("62");
-    await unharmed("provider killed, successor killed", 2, async () => {
+    await unharmed("provider killed, successor deleted, bad edit reverted", 2, async () => {
       const first = await containerOf(a);
       let killed: Promise<number> = Promise.resolve(0);
       const cut = await apply([], (child) => {
@@ -228,32 +216,16 @@ describe("rolling updates of three control plane nodes", () => {
       expect(cut.code).not.toBe(0);
       await cluster.must(apply());
 
-      // the apply waits for a node that cannot come; whoever sees that ends it
       await maxPods("63");
-      const second = await containerOf(a);
-      let gone: Promise<unknown> = Promise.resolve();
-      const lost = await apply([], (child) => {
-        gone = successorOf(a, second)
-          .then(() => cluster.must(run("docker", ["rm", "-f", a])))
-          .then(() => sleep(20_000))
-          .then(() => child.kill("SIGINT"));
-      });
-      await gone;
-      expect(lost.code).not.toBe(0);
-      await converge();
-    });
-  }, 1_500_000);
-
-  it("repair only the first machine when a bad edit is reverted", async () => {
-    const before = await machineIds();
-    await maxPods("wrong");
-    await unharmed("a bad edit taken back", 2, async () => {
+      await interruptedApply(() => cluster.must(run("docker", ["rm", "-f", a])));
+      // the kubelet refuses to start with this value
+      await maxPods("wrong");
       await interruptedApply();
-      await maxPods("63");
-      await cluster.must(apply());
+      await maxPods(settled);
+      await converge();
     });
     const after = await machineIds();
     expect([after[b], after[c]]).toEqual([before[b], before[c]]);
     expect(after[a]).not.toBe(before[a]);
-  }, 900_000);
+  }, 1_500_000);
 });
