@@ -62,3 +62,20 @@ open_tofu() {
   if [ -x "$prefix/bin/tofu" ]; then export PATH=$PATH:$prefix/bin; fi
   node --import tsx test/tools/open-tofu.ts
 }
+
+# QEMU, and what builds for arm64 on this host: docs/testing-vm.md
+emulators() {
+  if ! command -v qemu-system-aarch64 >/dev/null; then
+    local debian
+    # shellcheck disable=SC2016 # APT's own placeholder
+    debian=$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Label: Debian' | head -n 1)
+    echo "deb $debian bookworm-backports main" >/etc/apt/sources.list.d/honest-paas-backports.list
+    apt-get update -qq || return
+    # QEMU 10 emulates much faster than Debian 12's own 7.2
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends -t bookworm-backports qemu-system-x86 qemu-system-arm >/dev/null || return
+  fi
+  dpkg --add-architecture arm64
+  packages genisoimage socat gcc-aarch64-linux-gnu libc6-dev-arm64-cross libseccomp-dev:arm64 qemu-user-static binfmt-support arch-test || return
+  # without systemd, nothing has registered it
+  arch-test arm64 >/dev/null || update-binfmts --enable qemu-aarch64
+}

@@ -111,6 +111,12 @@ describe("a cluster on stock Debian virtual machines", { timeout: (applyMinutes 
 
   requiredStep("has both nodes Ready", () => nodesReady(cloud));
 
+  step("has an amd64 control plane node and an arm64 worker", async () => {
+    const architectures = ["get", "nodes", "--output=jsonpath={.items[*].status.nodeInfo.architecture}"];
+    expect(await until(cloud, "the API lists the nodes", () => cloud.stack.kubectl(architectures), 5)).toBe("amd64 arm64");
+    expect(cloud.networkLog()).toContainEqual(expect.stringMatching("^GET dl.k8s.io/.*/linux/arm64/kubelet 200$"));
+  });
+
   requiredStep("resolves a cluster name and an outside name in a pod", async () => {
     await deployProbe(cloud);
     await podResolvesNames(cloud);
@@ -173,14 +179,12 @@ describe("a cluster on stock Debian virtual machines", { timeout: (applyMinutes 
     await clusterWorks();
   });
 
-  requiredStep("survives a reboot", () =>
-    // a moment later, so that the shell can still answer
-    survives(() => cloud.each((guest) => guest.sh("systemd-run --on-active=5 --timer-property=AccuracySec=1s systemctl reboot"))),
-  );
-
-  requiredStep("survives a power cut", () =>
+  // together, because an emulated control plane takes a quarter of an hour to come back
+  requiredStep("survives a power cut of the control plane node and a reboot of the worker", () =>
     survives(async () => {
-      await cloud.each((guest) => guest.cutPower());
+      await cloud.controlPlane.cutPower();
+      // a moment later, so that the shell can still answer
+      await cloud.worker.sh("systemd-run --on-active=5 --timer-property=AccuracySec=1s systemctl reboot");
       await cloud.powerOn();
     }),
   );

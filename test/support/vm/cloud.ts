@@ -9,7 +9,7 @@ import { Daemon } from "./daemon.js";
 import type { Upstream } from "./fixtures.js";
 import { Guest } from "./guest.js";
 import { hasKvm, requirePrograms } from "./host.js";
-import { stockImage } from "./image.js";
+import { type Image, stockImage } from "./image.js";
 import { controlPlane, network, worker } from "./layout.js";
 import { requireFilledMirror } from "./mirror.js";
 import { Stack } from "./stack.js";
@@ -67,12 +67,11 @@ export class Cloud {
 
   /** Creates what does not exist yet; starts no guest. */
   async create(componentFlags: Readonly<Record<string, string>>): Promise<void> {
-    requirePrograms(["qemu-system-x86_64", "genisoimage", "socat", "debugfs"]);
+    requirePrograms(["qemu-system-x86_64", "qemu-system-aarch64", "genisoimage", "socat", "debugfs"]);
     await requireFilledMirror();
     // the state and the config drives hold the cluster's keys
     mkdirSync(this.folder, { recursive: true, mode: 0o700 });
     this.log(`${hasKvm() ? "KVM" : "emulation (no hardware virtualisation)"}; files in ${this.folder}`);
-    const image = await stockImage((line) => this.log(line));
     const portFile = join(this.folder, "api-port");
     if (!existsSync(portFile)) writeFileSync(portFile, String(await freePort()));
     const apiPort = Number(readFileSync(portFile, "utf8"));
@@ -81,8 +80,13 @@ export class Cloud {
     if (this.router.pid() === undefined) await this.router.start("qemu-system-x86_64", routerArguments(upstream.port, apiPort), this.keep);
     await this.stack.prepare(apiPort, componentFlags);
     this.router.assertRunning();
-    for (const guest of this.guests) if (!guest.exists()) await guest.create(image, upstream, await this.stack.userData(guest.machine));
+    for (const guest of this.guests)
+      if (!guest.exists()) await guest.create(await this.imageOf(guest), upstream, await this.stack.userData(guest.machine));
     this.followConsoles();
+  }
+
+  private imageOf({ machine }: Guest): Promise<Image> {
+    return stockImage(machine.arch, (line) => this.log(line));
   }
 
   private async startNetwork(): Promise<ServedUpstream> {
@@ -115,8 +119,7 @@ export class Cloud {
   }
 
   async powerOn(): Promise<void> {
-    const image = await stockImage((line) => this.log(line));
-    for (const guest of this.guests) await guest.powerOn(image, this.keep);
+    for (const guest of this.guests) await guest.powerOn(await this.imageOf(guest), this.keep);
   }
 
   /** On both guests at the same time. */

@@ -6,42 +6,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { writeConfigDrive } from "./config-drive.js";
 import { Daemon } from "./daemon.js";
 import { addFixtures, type Upstream } from "./fixtures.js";
-import { hasKvm, run } from "./host.js";
+import { run } from "./host.js";
 import type { Image } from "./image.js";
-import { controlPlane, etcdVolumeId, type Machine } from "./layout.js";
+import { controlPlane, type Machine } from "./layout.js";
+import { qemuCommand } from "./qemu.js";
 import { runOverSerial } from "./shell.js";
-
-const kernelArguments = ["root=LABEL=root", "ro", "console=ttyS0", "quiet", "systemd.ssh_auto=no"];
-/** Hardening that is costly under emulation, and watchdogs that a slow guest would trip. */
-const emulationKernelArguments = [
-  ...["mitigations=off", "init_on_alloc=0", "norandmaps", "randomize_kstack_offset=off", "cryptomgr.notests", "audit=0"],
-  ...["tsc=reliable", "no_timer_check", "nowatchdog", "systemd.default_timeout_start_sec=600", "systemd.default_device_timeout_sec=600"],
-];
-
-function qemuArguments(machine: Machine, image: Image): readonly string[] {
-  const kvm = hasKvm();
-  // cache=unsafe loses nothing when QEMU is killed: only the guest's own cache goes, as in a power cut
-  const disk = (id: string, file: string, slot: number, device = ""): readonly string[] => [
-    ...["-drive", `if=none,id=${id},format=raw,cache=unsafe,file=${file}`],
-    ...["-device", `virtio-blk-pci,drive=${id},addr=${slot}${device}`],
-  ];
-  return [
-    ...["-nodefaults", "-display", "none", "-machine", "q35", "-smp", String(machine.cpus), "-m", String(machine.memoryMib)],
-    // Westmere has AES instructions but no AVX, which is costly to emulate
-    ...(kvm ? ["-accel", "kvm", "-cpu", "host"] : ["-accel", "tcg,thread=multi,tb-size=1024", "-cpu", "Westmere"]),
-    ...["-kernel", image.kernel, "-initrd", image.initrd],
-    ...["-append", [...kernelArguments, ...(kvm ? [] : emulationKernelArguments)].join(" ")],
-    ...["-netdev", "stream,id=net,server=off,addr.type=unix,addr.path=../switch.sock"],
-    ...["-device", `virtio-net-pci,netdev=net,mac=${machine.mac},addr=3,romfile=`],
-    ...disk("root", "root.raw", 4),
-    ...disk("config", "config.iso,readonly=on", 5),
-    // Nova gives a volume the first twenty characters of its id as its serial number
-    ...(machine === controlPlane ? disk("etcd", "etcd.raw", 6, `,serial=${etcdVolumeId.slice(0, 20)}`) : []),
-    ...["-device", "virtio-rng-pci,addr=7"],
-    ...["-chardev", "file,id=console,path=console.log,append=on", "-serial", "chardev:console"],
-    ...["-serial", "unix:shell.sock,server=on,wait=off", "-serial", "unix:debug-shell.sock,server=on,wait=off"],
-  ];
-}
 
 export class Guest {
   readonly folder: string;
@@ -71,7 +40,7 @@ export class Guest {
   }
 
   async powerOn(image: Image, detached: boolean): Promise<void> {
-    if (this.qemu.pid() === undefined) await this.qemu.start("qemu-system-x86_64", qemuArguments(this.machine, image), detached);
+    if (this.qemu.pid() === undefined) await this.qemu.start(...qemuCommand(this.machine, image), detached);
   }
 
   cutPower(): Promise<void> {

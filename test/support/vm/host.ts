@@ -6,6 +6,10 @@ import { promisify } from "node:util";
 
 const debianPackages = {
   "qemu-system-x86_64": "qemu-system-x86",
+  "qemu-system-aarch64": "qemu-system-arm",
+  "qemu-aarch64-static": "qemu-user-static",
+  "aarch64-linux-gnu-gcc": "gcc-aarch64-linux-gnu",
+  "arch-test": "arch-test",
   genisoimage: "genisoimage",
   socat: "socat",
   debugfs: "e2fsprogs",

@@ -2,13 +2,14 @@
 // fixtures.ts adds that to each guest's copy, so a changed fixture costs no new build.
 import { chmod, copyFile, mkdir, readdir, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Architecture } from "../../../provider/mirror/artefact.js";
 import { cacheRoot, createAtomically, exists, hashOf, withLock } from "../../../provider/mirror/cache.js";
 import { requirePrograms, run } from "./host.js";
 
 const suite = "trixie";
 /** A subset of genericcloud's packages. Never add one to make the test pass: users' machines would not have it. */
 const packages = [
-  ...["linux-image-cloud-amd64", "initramfs-tools", "linux-sysctl-defaults", "kmod", "udev", "apparmor", "zstd"],
+  ...["initramfs-tools", "linux-sysctl-defaults", "kmod", "udev", "apparmor", "zstd"],
   ...["systemd-sysv", "systemd-resolved", "systemd-timesyncd", "libpam-systemd", "libnss-resolve", "libnss-myhostname", "dbus", "polkitd"],
   ...["cloud-init", "cloud-guest-utils", "netplan.io", "python3", "openssl", "ca-certificates", "openssh-server", "sudo", "curl"],
   ...["iproute2", "iptables", "iputils-ping", "netbase", "procps", "e2fsprogs", "fdisk", "tzdata", "locales"],
@@ -41,13 +42,14 @@ async function debianSource(): Promise<string> {
   return source;
 }
 
-async function build(folder: string): Promise<void> {
+async function build(folder: string, arch: Architecture): Promise<void> {
   const root = join(folder, "root");
   const image = imageIn(folder);
   await mkdir(root, { recursive: true });
   await chmod(root, 0o755);
   const dpkg = ["force-unsafe-io", "path-exclude=/usr/share/doc/*", "path-exclude=/usr/share/man/*"].map((option) => `--dpkgopt=${option}`);
-  await run("mmdebstrap", ["--mode=root", "--variant=apt", `--include=${packages.join(",")}`, ...dpkg, suite, root, await debianSource()]);
+  const selection = ["--variant=apt", `--architectures=${arch}`, `--include=linux-image-cloud-${arch},${packages.join(",")}`];
+  await run("mmdebstrap", ["--mode=root", ...selection, ...dpkg, suite, root, await debianSource()]);
 
   for (const [path, text] of Object.entries(settings)) await writeFile(join(root, path), text);
   await rm(join(root, "etc/resolv.conf"), { force: true });
@@ -65,8 +67,8 @@ async function build(folder: string): Promise<void> {
 }
 
 /** From the cache; built when the recipe above has changed. */
-export async function stockImage(log: (line: string) => void): Promise<Image> {
-  const folder = join(cacheRoot(), "vm", `debian-${suite}-${hashOf({ packages, settings })}`);
+export async function stockImage(arch: Architecture, log: (line: string) => void): Promise<Image> {
+  const folder = join(cacheRoot(), "vm", `debian-${suite}-${arch}-${hashOf({ packages, settings })}`);
   if (await exists(folder)) return imageIn(folder);
   requirePrograms(["mmdebstrap", "mke2fs"]);
   if (process.getuid?.() !== 0) throw new Error(`Building the image in ${folder} needs root. Later runs only need to read it.`);
@@ -74,7 +76,7 @@ export async function stockImage(log: (line: string) => void): Promise<Image> {
   await withLock(`${folder}.lock`, waiting, new AbortController().signal, async () => {
     if (await exists(folder)) return;
     log(`building ${folder}; this takes a few minutes`);
-    await createAtomically(folder, build);
+    await createAtomically(folder, (temporary) => build(temporary, arch));
   });
   return imageIn(folder);
 }

@@ -1,5 +1,7 @@
 // The fake cloud's fixed facts, shared by the Terraform stack, the config drives and the network.
 import { workerNodeName } from "../../../constructs/blueprint/machine-spec.js";
+import type { Architecture } from "../../../provider/mirror/artefact.js";
+
 export const kubernetesVersion = "1.36.3";
 export const clusterName = "vm";
 
@@ -30,6 +32,7 @@ export interface Machine {
   readonly id: string;
   readonly address: string;
   readonly mac: string;
+  readonly arch: Architecture;
   readonly cpus: number;
   readonly memoryMib: number;
 }
@@ -41,6 +44,7 @@ export const controlPlane: Machine = {
   id: "00000000-0000-4000-8000-000000000011",
   address: "10.98.0.11",
   mac: "fa:16:3e:00:00:11",
+  arch: "amd64",
   cpus: 2,
   memoryMib: 4096,
 };
@@ -53,6 +57,7 @@ export const worker: Machine = {
   id: workerId,
   address: "10.98.0.16",
   mac: "fa:16:3e:00:00:16",
+  arch: "arm64",
   // one emulated CPU needs no atomic instructions or barriers, which makes it faster
   cpus: 1,
   memoryMib: 2048,
