@@ -71,7 +71,7 @@ emulators() {
     debian=$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Label: Debian' | head -n 1)
     echo "deb $debian bookworm-backports main" >/etc/apt/sources.list.d/honest-paas-backports.list
     apt-get update -qq || return
-    # QEMU 10 emulates much faster than Debian 12's own 7.2
+    # for QEMU 10, which runs AES instructions on the host's
     DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends -t bookworm-backports qemu-system-x86 qemu-system-arm >/dev/null || return
   fi
   dpkg --add-architecture arm64
