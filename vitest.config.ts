@@ -58,7 +58,9 @@ export default defineConfig({
       {
         extends: true,
         ...project("openstack", openStackTests, {
-          ...{ testTimeout: 600_000, hookTimeout: 600_000, fileParallelism: false },
+          testTimeout: 600_000,
+          hookTimeout: 600_000,
+          fileParallelism: false,
           exclude: [longTests],
         }),
       },

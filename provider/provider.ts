@@ -33,9 +33,22 @@ import { version } from "./version.js";
 
 /** The constructs declare these as Terraform resources; the managed resources run them in process. */
 const own: readonly Resource[] = [
-  ...[honestPki, honestBoot, honestNode, machinePool(poolCloud), honestBarrier],
-  ...[honestShard, honestHostedSlot, honestAdoption, honestMove, honestHostedControlPlane],
-  ...[honestLocalNetwork, honestLocalDisk, honestLocalMachine, honestLocalBalancer, honestLocalApi, honestLocalImages],
+  honestPki,
+  honestBoot,
+  honestNode,
+  machinePool(poolCloud),
+  honestBarrier,
+  honestShard,
+  honestHostedSlot,
+  honestAdoption,
+  honestMove,
+  honestHostedControlPlane,
+  honestLocalNetwork,
+  honestLocalDisk,
+  honestLocalMachine,
+  honestLocalBalancer,
+  honestLocalApi,
+  honestLocalImages,
 ].map((resource) => guardedLowLevel(withSpellings(resource)));
 const inProcess: readonly Resource[] = [...own, guardedManaged(honestAddon)];
 

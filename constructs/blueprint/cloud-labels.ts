@@ -16,7 +16,8 @@ const isLabelValue = (value: string | null): value is string =>
 export function cloudLabels(spec: ClusterSpec, machine: MachineSpec, zone: string): Readonly<Record<string, string>> {
   const identity = cloudIdentityOf(spec);
   if (identity === null) return {};
-  const [region, type] = [identity.region(spec.iaas, zone), machine.shape.instance_type];
+  const region = identity.region(spec.iaas, zone);
+  const type = machine.shape.instance_type;
   return {
     ...(isLabelValue(region) ? { "topology.kubernetes.io/region": region } : {}),
     ...(isLabelValue(type) ? { [instanceTypeLabel]: type } : {}),

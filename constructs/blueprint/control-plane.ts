@@ -38,7 +38,9 @@ function buildOne(spec: ClusterSpec, layout: Layout, letter: Letter, n: number):
   const zone = zoneOf(wanted.zones, n);
   const { subnet, cidr, endpoint: endpointAddress } = layout.placeIn(zone);
   const address = controlPlaneAddress(cidr, spec.vpc_config.address_offset, letter);
-  const [machineBlock, addressBlock, disk] = [`${id}/machine`, `${id}/address`, `${id}/disk`];
+  const machineBlock = `${id}/machine`;
+  const addressBlock = `${id}/address`;
+  const disk = `${id}/disk`;
   const machine = machineSpec(spec, {
     pool: controlPlanePool,
     name,

@@ -38,18 +38,27 @@ export function hostedRows(spec: ClusterSpec): readonly Row[] {
   if (hostedControlPlanes(spec).length === 0) return [];
   const fromNodes = { direction: "in", from: "all", cidr: null, protocol: "tcp" } as const;
   const konnectivity: Row = {
-    ...{ ...fromNodes, name: "konnectivity", to: "balancer", ports: [konnectivityPort(0), konnectivityPort(1)] },
+    ...fromNodes,
+    name: "konnectivity",
+    to: "balancer",
+    ports: [konnectivityPort(0), konnectivityPort(1)],
     reason: "konnectivity agents reach the hosted control plane",
   };
   if (spec.control_plane.move === null) return [konnectivity];
   return [
     konnectivity,
     {
-      ...{ ...fromNodes, name: "move-peers", to: "balancer", ports: [peerPort(0, "a"), peerPort(1, "e")] },
+      ...fromNodes,
+      name: "move-peers",
+      to: "balancer",
+      ports: [peerPort(0, "a"), peerPort(1, "e")],
       reason: "etcd members reach hosted ones during a migration",
     },
     {
-      ...{ ...fromNodes, name: "move-etcd", to: "control-plane", ports: [podPorts.etcdPeer, podPorts.etcdPeer] },
+      ...fromNodes,
+      name: "move-etcd",
+      to: "control-plane",
+      ports: [podPorts.etcdPeer, podPorts.etcdPeer],
       reason: "hosted etcd members reach the others through konnectivity during a migration",
     },
   ];

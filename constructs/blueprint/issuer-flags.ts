@@ -17,7 +17,8 @@ export function issuerUrlOf({ workload_identity: wanted }: ClusterSpec): string 
 /** The first issuer signs new tokens, and all are accepted. The API server refuses to start with a duplicate. */
 export function issuerFlags(spec: ClusterSpec): Readonly<Record<string, readonly string[]>> | null {
   if (spec.workload_identity === null) return null;
-  const [signing, others] = [issuerUrlOf(spec), spec.workload_identity.additional_issuers];
+  const signing = issuerUrlOf(spec);
+  const others = spec.workload_identity.additional_issuers;
   const issuers = [...(signing === null ? [] : [signing]), defaultIssuer, ...others];
   return {
     "service-account-issuer": holdsReference(issuers) ? computedList`distinct(${issuers})` : [...new Set(issuers)],

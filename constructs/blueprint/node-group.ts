@@ -30,7 +30,8 @@ export function buildNodeGroup(
   const workers = [...counts].flatMap(([zone, count]) =>
     Array.from({ length: count }, (_, ordinal) => worker(spec, layout, pool, wanted, zone, ordinal)),
   );
-  const [maxSurge, maxUnavailable] = [wanted.update_config.max_surge, unavailableAtMost(wanted)];
+  const maxSurge = wanted.update_config.max_surge;
+  const maxUnavailable = unavailableAtMost(wanted);
   return {
     group: {
       name: pool,

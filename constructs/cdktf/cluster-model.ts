@@ -79,7 +79,8 @@ export class ClusterModel {
   addAddon(name: string, addon: unknown): Iterable<VendorResource> {
     const addons = { ...(this.given.addons as Input | undefined), [name]: addon };
     this.wholeSpec = this.parse({ ...this.input, addons });
-    [this.given, this.partial] = [{ ...this.given, addons }, true];
+    this.given = { ...this.given, addons };
+    this.partial = true;
     return this.all.values();
   }
 
@@ -99,7 +100,9 @@ export class ClusterModel {
     const resources = resourcesOf(alone, { ...this.given, node_groups: { [name]: group } });
 
     this.groups.set(name, group);
-    [this.wholeSpec, this.size, this.partial] = [whole, size, !first];
+    this.wholeSpec = whole;
+    this.size = size;
+    this.partial = !first;
     if (whole) this.checkedSize = size;
     if (first) this.resources.clear();
     for (const resource of resources) if (!this.resources.has(resource.name)) this.resources.set(resource.name, resource);

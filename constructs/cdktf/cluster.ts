@@ -322,7 +322,8 @@ export class Cluster extends Construct implements ICluster {
   private createElement({ name, type, lifecycle, data }: VendorResource): Element | DataElement {
     const path = name.split("/");
     const now = () => this.resource(name);
-    const [scope, id] = [this.folder(path.slice(0, -1)), path.at(-1) ?? name];
+    const scope = this.folder(path.slice(0, -1));
+    const id = path.at(-1) ?? name;
     const common = {
       type,
       args: () => ({ ...renderArgs(now().args, (other) => this.element(other).address), ...(name === barrierName ? this.comment() : {}) }),

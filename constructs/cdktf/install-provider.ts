@@ -75,7 +75,8 @@ function link(from: string, to: string): void {
 
 function same(a: string, b: string): boolean {
   if (!existsSync(b)) return false;
-  const [x, y] = [statSync(a), statSync(b)];
+  const x = statSync(a);
+  const y = statSync(b);
   if (x.ino === y.ino && x.dev === y.dev) return true;
   return x.size === y.size && x.mode === y.mode && readFileSync(a).equals(readFileSync(b));
 }

@@ -15,7 +15,8 @@ const withheld: ReadonlySet<string> = new Set([...secretFields, ["restore", "url
 
 /** null if there is nothing to validate. Each value is an argument of its own, so that one unknown value does not hide the others. */
 function argsOf(input: Json): Args | null {
-  const [values, secrets]: [Record<string, string>, string[]] = [{}, []];
+  const values: Record<string, string> = {};
+  const secrets: string[] = [];
   const withHoles = (value: unknown, path: readonly string[]): unknown => {
     const pointer = pointerOf(path);
     if (value === undefined || value === null) return undefined;

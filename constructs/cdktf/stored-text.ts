@@ -22,7 +22,8 @@ const isPlainObject = (value: unknown): value is Readonly<Record<string, unknown
 
 /** The value without leading byte order marks, in Unicode's NFC. No problem quotes a value, because it may be a secret. */
 export function asStored<T>(given: T): StoredText<T> {
-  const [problems, warnings]: [Problem[], Problem[]] = [[], []];
+  const problems: Problem[] = [];
+  const warnings: Problem[] = [];
   const text = (written: string, path: Problem["path"]): string => {
     if (hasReference(written)) return written;
     const whole = written.replace(/^\ufeff/, "");

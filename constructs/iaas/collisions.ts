@@ -71,7 +71,8 @@ export function collisions(tenant: Tenant, others: readonly Tenant[]): readonly 
 }
 
 function overlaps(a: string, b: string): boolean {
-  const [one, other] = [parseCidr(a), parseCidr(b)];
+  const one = parseCidr(a);
+  const other = parseCidr(b);
   return one !== null && other !== null && overlap(one, other);
 }
 

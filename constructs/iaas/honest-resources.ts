@@ -149,8 +149,11 @@ const inOrderOf = ({ successorFirst }: Member): Lifecycle => ({ createBeforeDest
 /** Returns a function, so that the roster is built once for the group. */
 export function workerBootIn(place: Place, group: NodeGroup): (member: Member) => VendorResource {
   const rollout: RolloutArgs = {
-    ...{ roster: rosterOf(group.workers), late: { members: {} } },
-    ...{ max_surge: group.maxSurge, max_unavailable: group.maxUnavailable, repair_after_minutes: group.repairAfterMinutes },
+    roster: rosterOf(group.workers),
+    late: { members: {} },
+    max_surge: group.maxSurge,
+    max_unavailable: group.maxUnavailable,
+    repair_after_minutes: group.repairAfterMinutes,
   };
   return (member) => ({ ...boot(place, member, rollout), lifecycle: inOrderOf(member) });
 }

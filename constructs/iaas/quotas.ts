@@ -61,7 +61,8 @@ export function clusterUsage({ perMachine, perPool = 0, ofNetwork }: Quota, spec
 }
 
 export function withGroup(before: Usage, { perMachine, perPool = 0, limitsEachPool }: Quota, group: NodeGroupSpec): Usage {
-  const [isSpot, volumesGib] = [group.capacity_type === "SPOT", volumesOf(group)];
+  const isSpot = group.capacity_type === "SPOT";
+  const volumesGib = volumesOf(group);
   const each = Math.max(0, ...group.instance_types.map((type) => perMachine?.({ type, isSpot, volumesGib }) ?? 0));
   const size = known(largestSize(group));
   const surge = Math.min(size, known(group.update_config.max_surge));

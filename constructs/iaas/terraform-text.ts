@@ -35,10 +35,14 @@ export const literal = (text: string): string => escaped(text, false);
 /** A string of Terraform JSON that joins text and expressions. */
 export function template(parts: readonly (string | Raw)[]): string {
   // Adjacent texts are escaped together, because "$" and "{" may meet at their border.
-  let [done, text] = ["", ""];
+  let done = "";
+  let text = "";
   for (const part of parts) {
     if (typeof part === "string") text += part;
-    else [done, text] = [`${done}${escaped(text, true)}\${${part.raw}}`, ""];
+    else {
+      done = `${done}${escaped(text, true)}\${${part.raw}}`;
+      text = "";
+    }
   }
   return done + literal(text);
 }

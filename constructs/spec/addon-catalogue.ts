@@ -67,7 +67,8 @@ export function keptAddonVersion(
 ): string | undefined {
   const offered = defaultAddonVersion(name, kubernetes);
   if (kept === null) return offered;
-  const [from, to] = [parseVersion(kept.version), parseVersion(offered ?? "")];
+  const from = parseVersion(kept.version);
+  const to = parseVersion(offered ?? "");
   return minorOf(kept.kubernetes) !== minorOf(kubernetes) && from && to && compareVersions(to, from) > 0 ? offered : kept.version;
 }
 

@@ -14,7 +14,8 @@ export const isReleaseChannel = (name: unknown): name is ReleaseChannel => typeo
  * of its channel still gets the patches of its own minor version.
  */
 export function offeredVersion(current: string, channel: ReleaseChannel): string | null {
-  const [from, newest] = [parseVersion(current), parseVersion(releaseChannels[channel])];
+  const from = parseVersion(current);
+  const newest = parseVersion(releaseChannels[channel]);
   if (from === null || newest === null) return null;
   const offered = nextVersions(current).filter((text) => {
     const version = parseVersion(text);

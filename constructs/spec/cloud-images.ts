@@ -38,5 +38,6 @@ export function cloudImages(cloud: ControllerCloud, version: string): CloudImage
     cloud_controller: "docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.35.0",
     csi_driver: "docker.io/hetznercloud/hcloud-csi-driver:v2.22.1",
   };
-  return { ...{ aws, k2: aws, openstack, hcloud }[cloud], ...sidecars };
+  const byCloud = { aws, k2: aws, openstack, hcloud };
+  return { ...byCloud[cloud], ...sidecars };
 }

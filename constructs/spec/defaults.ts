@@ -131,7 +131,8 @@ export function withDefaults(input: ClusterInput): ClusterSpec {
       // Not a default of the schema, which honest_cluster would plan as a change of existing clusters.
       mode: "dedicated",
       // They stay empty for a hosted control plane on a cloud without defaults.
-      ...{ instance_type: "", image: "" },
+      instance_type: "",
+      image: "",
       ...(machines ? { instance_type: machines.instanceType, image: machines.image(version), zones: machines.zones } : {}),
       ...input.control_plane,
       disk_size: input.control_plane?.disk_size ?? defaults.rootDiskGib,

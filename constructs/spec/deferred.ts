@@ -5,10 +5,24 @@ import { hasReference, piecesOf } from "./reference.js";
 
 /** Problems that follow from a field being set, whatever its value. */
 const aboutPresence: ReadonlySet<string> = new Set([
-  ...["field.unknown", "field.later", "field.missing", "cloud.unsupported", "network.missing", "subnet.both", "backup.credentials"],
-  ...["endpoint.private", "firewall.none", "firewall.nowhere", "rule.ports", "update.both", "restore.incomplete"],
-  ...["openstack.dns_existing_subnet", "openstack.other_subnets", "hcloud.open_inside"],
-  ...["field.unused", "tag.collision"],
+  "field.unknown",
+  "field.later",
+  "field.missing",
+  "cloud.unsupported",
+  "network.missing",
+  "subnet.both",
+  "backup.credentials",
+  "endpoint.private",
+  "firewall.none",
+  "firewall.nowhere",
+  "rule.ports",
+  "update.both",
+  "restore.incomplete",
+  "openstack.dns_existing_subnet",
+  "openstack.other_subnets",
+  "hcloud.open_inside",
+  "field.unused",
+  "tag.collision",
 ]);
 
 /** Fields whose validity depends on a field of the same object. */

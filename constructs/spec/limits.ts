@@ -49,7 +49,8 @@ const longFields = [
 
 export const specBounds: Bounds = {
   text(path) {
-    const [field, parent] = [fieldAt(path, 1), fieldAt(path, 2)];
+    const field = fieldAt(path, 1);
+    const parent = fieldAt(path, 2);
     if (parent === "labels" || parent === "tags") return limits.text;
     if (field === "manifest") return limits.manifest;
     if (field === "configurationvalues" || field === "sensitivevalues") return limits.document;
@@ -82,7 +83,8 @@ const overTotal = (most: number, what: string): Problem => ({
 export function sizeProblems(input: unknown, bounds: Bounds = specBounds): readonly Problem[] {
   const path: (string | number)[] = [];
   const ancestors: object[] = [];
-  let [values, characters] = [0, 0];
+  let values = 0;
+  let characters = 0;
   const here = (problem: Omit<Problem, "path">): Problem => ({ ...problem, path: [...path] });
 
   function visit(value: unknown): Problem | undefined {

@@ -28,7 +28,8 @@ export function parse(input: unknown): Parsed {
 
 /** Makes a problem quote the user's spelling of the value. */
 function asWritten(problem: Problem, written: unknown, given: unknown): Problem {
-  const [own, canonical] = [valueAt(written, problem.path), valueAt(given, problem.path)];
+  const own = valueAt(written, problem.path);
+  const canonical = valueAt(given, problem.path);
   if (own === canonical || problem.got !== canonical) return problem;
   // The message compares patches, and "1.36" does not show its own.
   const meaning = problem.code === "version.skew" && !String(own).includes(String(canonical)) ? `stands for ${canonical}, which ` : "";

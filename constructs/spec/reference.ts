@@ -13,7 +13,8 @@ export type Reference =
   | { readonly source: readonly string[]; readonly operands: readonly unknown[] };
 
 /** Two Unicode noncharacters and a random word, so that no user's text is taken for a mark. Marks never leave the process. */
-const [open, close] = [`\uFDD0${randomUUID().slice(0, 8)}`, "\uFDD1"];
+const open = `\uFDD0${randomUUID().slice(0, 8)}`;
+const close = "\uFDD1";
 const marks = new RegExp(`(${open}[^${close}]*${close})`);
 
 export const markOf = (reference: Reference, shape: Shape = "value"): string =>

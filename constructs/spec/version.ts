@@ -40,7 +40,8 @@ export function compareVersions(a: Version, b: Version): number {
 }
 
 function byVersion(a: string, b: string): number {
-  const [x, y] = [parseVersion(a), parseVersion(b)];
+  const x = parseVersion(a);
+  const y = parseVersion(b);
   return x && y ? compareVersions(x, y) : 0;
 }
 
@@ -68,7 +69,8 @@ export function unsupported(text: string, path: Problem["path"]): Problem | null
 /** The versions that a cluster can reach from `from` in one upgrade, oldest first. Includes `from` itself if it is supported. */
 export const nextVersions = (from: string): readonly string[] =>
   [...new Set([...(isSupported(from) ? [from] : []), ...supportedVersions])].filter((version) => {
-    const [old, wanted] = [parseVersion(from), parseVersion(version)];
+    const old = parseVersion(from);
+    const wanted = parseVersion(version);
     return old !== null && wanted !== null && compareVersions(wanted, old) >= 0 && !skipsMinor(old, wanted);
   });
 
@@ -78,7 +80,8 @@ const skipsMinor = (old: Version, wanted: Version): boolean => wanted.major !== 
 
 /** Checks an upgrade: no downgrade and no skipped minor version. Returns null if it is allowed. */
 export function upgradeProblem(from: string, to: string, path: Problem["path"] = ["version"]): Problem | null {
-  const [old, wanted] = [parseVersion(from), parseVersion(to)];
+  const old = parseVersion(from);
+  const wanted = parseVersion(to);
   if (!old || !wanted) return null;
   if (compareVersions(wanted, old) < 0)
     return {
@@ -108,7 +111,8 @@ export function upgradeProblem(from: string, to: string, path: Problem["path"] =
  * holds.
  */
 export function skewProblem(control: string, node: string, path: Problem["path"]): Problem | null {
-  const [high, low] = [parseVersion(control), parseVersion(node)];
+  const high = parseVersion(control);
+  const low = parseVersion(node);
   if (!high || !low) return null;
   if (compareVersions(low, high) > 0)
     return {

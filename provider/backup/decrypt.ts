@@ -7,7 +7,9 @@ import { promisify } from "node:util";
 
 const derive = promisify(pbkdf2);
 const magic = Buffer.from("HPSEAL1\n");
-const [saltBytes, macBytes, rounds] = [16, 32, 600_000];
+const saltBytes = 16;
+const macBytes = 32;
+const rounds = 600_000;
 const headBytes = magic.length + saltBytes;
 
 /** The file failed authentication, and nothing was decrypted. */
@@ -33,7 +35,8 @@ export async function* decryptChunks(path: string, passphrase: string): AsyncGen
   const { size } = await stat(path);
   const body = size - macBytes;
   const file = await open(path);
-  const [head, tag] = [Buffer.alloc(headBytes), Buffer.alloc(macBytes)];
+  const head = Buffer.alloc(headBytes);
+  const tag = Buffer.alloc(macBytes);
   try {
     await file.read(head, 0, headBytes, 0);
     if (body >= headBytes) await file.read(tag, 0, macBytes, body);

@@ -208,7 +208,8 @@ export async function getText(place: S3Place, key: string, signal: AbortSignal):
 }
 
 export async function putText(place: S3Place, key: string, text: string, signal: AbortSignal): Promise<void> {
-  const [url, now] = [objectUrl(place, key), new Date()];
+  const url = objectUrl(place, key);
+  const now = new Date();
   const headers = await signedHeaders(place, url, {}, now, text);
   const answer = await send(new URL(url), headers, place.ca, signal, text).catch((cause: Error) => {
     throw connectionError(place, cause, signal);

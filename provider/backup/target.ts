@@ -72,7 +72,9 @@ export function parseManifest(text: string, id: string): Manifest | string {
   }
   if (data.format !== 1) return `its manifest has format ${JSON.stringify(data.format)}; this version of honest-paas reads format 1`;
   const objects = part(data.objects);
-  const [proof, etcd, set] = [parseProof(data.proof), parseObject(objects.etcd), parseObject(objects.set)];
+  const proof = parseProof(data.proof);
+  const etcd = parseObject(objects.etcd);
+  const set = parseObject(objects.set);
   if (data.id !== id || typeof data.cluster !== "string" || !proof || !etcd || !set)
     return "its manifest is incomplete or belongs to another snapshot";
   return { id, cluster: data.cluster, proof, objects: { etcd, set } };

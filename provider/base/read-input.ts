@@ -14,7 +14,8 @@ export function readInput(path: string | number, kind: keyof typeof fileLimits):
   const file = typeof path === "number" ? path : openSync(path, "r");
   try {
     if (fstatSync(file).size > most) throw tooLarge();
-    const [chunk, chunks] = [Buffer.alloc(chunkBytes), [] as Buffer[]];
+    const chunk = Buffer.alloc(chunkBytes);
+    const chunks = [] as Buffer[];
     let total = 0;
     for (let read = readSync(file, chunk); read > 0; read = readSync(file, chunk)) {
       total += read;

@@ -21,8 +21,10 @@ export async function adoptionObjects(eks: Eks, clusterName: string, credentials
   const taken = new Set<string>();
   const name = objectName(clusterName, taken);
   const own = (kind: Kind, named: string, spec: object): KubeObject => ({
-    ...{ apiVersion: apiVersionOf(kind), kind: kind.kind },
-    ...{ metadata: { name: named, ...(kind === kinds.cluster ? {} : { annotations: { [adoptAnnotation]: "true" } }) }, spec },
+    apiVersion: apiVersionOf(kind),
+    kind: kind.kind,
+    metadata: { name: named, ...(kind === kinds.cluster ? {} : { annotations: { [adoptAnnotation]: "true" } }) },
+    spec,
   });
   const references = { infrastructureRef: { ...kinds.cluster, name }, controlPlaneRef: { ...kinds.controlPlane, name } };
   const version = `v${await eks.patchOf(cluster.version)}`;

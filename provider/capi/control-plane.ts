@@ -17,7 +17,8 @@ async function runningVersion({ signal }: Pass, eks: Eks, plane: ControlPlane, c
 }
 
 async function create(pass: Pass, eks: Eks, plane: ControlPlane): Promise<never> {
-  const [name, { version, subnets: subnetIds, offering }] = [clusterNameOf(plane), plane.spec];
+  const name = clusterNameOf(plane);
+  const { version, subnets: subnetIds, offering } = plane.spec;
   // A new cluster would have another endpoint and none of the data.
   if (isInitialized(plane)) throw new NotSynced("NotFound", `The service no longer has the cluster ${name}. Delete this Cluster.`);
   const tags = { ...ownerTags(plane), ...(offering ? { "honest-paas/offering": offering } : {}) };
@@ -33,7 +34,8 @@ async function create(pass: Pass, eks: Eks, plane: ControlPlane): Promise<never>
 
 /** `owner`: the name of Cluster API's Cluster. */
 export async function reconcileControlPlane(pass: Pass, plane: ControlPlane, owner: string, report: Report): Promise<void> {
-  const [eks, name] = [await serviceOf(pass, plane), clusterNameOf(plane)];
+  const eks = await serviceOf(pass, plane);
+  const name = clusterNameOf(plane);
   const cluster = await eks.cluster(name);
   const serving = cluster?.status === "ACTIVE" || cluster?.status === "UPDATING";
   const available = serving && owns(plane, cluster) && !cluster.health?.issues?.some(({ code }) => code === "ClusterUnreachable");
@@ -50,7 +52,9 @@ export async function reconcileControlPlane(pass: Pass, plane: ControlPlane, own
   const version = await runningVersion(pass, eks, plane, cluster);
   Object.assign(report.status, { initialization: { controlPlaneInitialized: true }, version, versions: [{ version }] });
 
-  const [has, wanted, updating] = [minorNumber(cluster.version), minorNumber(plane.spec.version), cluster.status === "UPDATING"];
+  const has = minorNumber(cluster.version);
+  const wanted = minorNumber(plane.spec.version);
+  const updating = cluster.status === "UPDATING";
   report.conditions.push(condition("RollingOut", updating, updating ? "RollingOut" : "NotRollingOut"));
   if (wanted < has)
     throw new NotSynced(
@@ -64,7 +68,8 @@ export async function reconcileControlPlane(pass: Pass, plane: ControlPlane, own
 
 /** Returns when nothing of it is left. */
 export async function deleteControlPlane(pass: Pass, plane: ControlPlane): Promise<void> {
-  const [eks, name] = [await serviceOf(pass, plane), clusterNameOf(plane)];
+  const eks = await serviceOf(pass, plane);
+  const name = clusterNameOf(plane);
   const cluster = await eks.cluster(name);
   if (!cluster || !owns(plane, cluster)) return;
   if (cluster.status !== "DELETING") await request(pass, eks, [plane], clusterPath(name));

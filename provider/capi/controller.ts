@@ -108,7 +108,8 @@ async function reconcileAll(pass: Pass, namespace: string | undefined): Promise<
 export function capiController({ clock, namespace, everyMs, ...options }: ControllerOptions): Controller {
   const sent: Pass["sent"] = new Map();
   return {
-    ...{ name: "cluster-api", everyMs },
+    name: "cluster-api",
+    everyMs,
     watches: watched.map(
       ({ apiVersion, kind }) => `/apis/${apiVersion}${namespace ? `/namespaces/${namespace}` : ""}/${pluralOf({ kind })}`,
     ),

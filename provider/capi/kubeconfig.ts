@@ -39,7 +39,8 @@ export function readKubeconfig(path: string): { readonly endpoint: string; reado
   const credentials = (): Credentials => {
     const { cluster, user } = contextIn(path);
     const token = typeof user.token === "string" ? user.token : file(user.tokenFile)?.trim();
-    const [cert, key] = [pem(user, "client-certificate"), pem(user, "client-key")];
+    const cert = pem(user, "client-certificate");
+    const key = pem(user, "client-key");
     if (!token && !(cert && key))
       throw new UserError(
         `The user of the kubeconfig ${path} has neither a token nor a client certificate. Credential plugins are not supported.`,

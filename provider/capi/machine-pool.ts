@@ -52,10 +52,13 @@ export async function reconcilePool(
 ): Promise<void> {
   const waiting = new NotSynced("WaitingForControlPlane", "The Cluster has no initialized HonestManagedControlPlane yet.");
   if (!plane || !isInitialized(plane)) throw waiting;
-  const [eks, name] = [await serviceOf(pass, plane), nameOf(pool)];
+  const eks = await serviceOf(pass, plane);
+  const name = nameOf(pool);
   const cluster = await eks.cluster(clusterNameOf(plane));
   if (!cluster || !owns(plane, cluster)) throw waiting;
-  const [group, path, source] = [await eks.group(cluster.name, name), groupPath(cluster.name, name), [pool, owner]];
+  const group = await eks.group(cluster.name, name);
+  const path = groupPath(cluster.name, name);
+  const source = [pool, owner];
   const { replicas = 1, template } = owner.spec ?? {};
   const wanted = minorNumber(template?.spec.version ?? (group ?? cluster).version);
   const ahead = wanted > minorNumber(cluster.version);
@@ -70,7 +73,12 @@ export async function reconcilePool(
     if (ahead) throw behind;
     const { instanceType, subnets = cluster.resourcesVpcConfig.subnetIds } = pool.spec ?? {};
     await request(pass, eks, source, `${clusterPath(cluster.name)}/node-groups`, {
-      ...{ nodegroupName: name, nodeRole: anyRole, version: `1.${wanted}`, subnets, tags: ownerTags(pool), ...settingsOf(pool) },
+      nodegroupName: name,
+      nodeRole: anyRole,
+      version: `1.${wanted}`,
+      subnets,
+      tags: ownerTags(pool),
+      ...settingsOf(pool),
       scalingConfig: { minSize: replicas, maxSize: Math.max(1, replicas), desiredSize: replicas },
       ...(instanceType ? { instanceTypes: [instanceType] } : {}),
     });
@@ -79,7 +87,8 @@ export async function reconcilePool(
   if (!["ACTIVE", "UPDATING", "DEGRADED"].includes(group.status))
     throw new NotSynced("Failed", `The node group ${name} is ${group.status}. ${issuesText(group)} Delete this MachinePool.`);
 
-  const [change, has] = [configChange(pool, replicas, group), minorNumber(group.version)];
+  const change = configChange(pool, replicas, group);
+  const has = minorNumber(group.version);
   const upgrade = wanted > has && !ahead;
   // Before the Nodes are read: a pool must be able to grow while the cluster's API does not answer.
   if (group.status !== "UPDATING" && (change || upgrade))
@@ -105,7 +114,9 @@ export async function reconcilePool(
 /** Returns when nothing of it is left. A control plane outlives its node groups, so without one there is none. */
 export async function deletePool(pass: Pass, pool: Pool, plane: ControlPlane | undefined): Promise<void> {
   if (!plane || !isInitialized(plane)) return;
-  const [eks, cluster, name] = [await serviceOf(pass, plane), clusterNameOf(plane), nameOf(pool)];
+  const eks = await serviceOf(pass, plane);
+  const cluster = clusterNameOf(plane);
+  const name = nameOf(pool);
   const group = await eks.group(cluster, name);
   if (!group || !owns(pool, group)) return;
   if (group.status !== "DELETING") await request(pass, eks, [pool], groupPath(cluster, name));

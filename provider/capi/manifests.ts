@@ -8,7 +8,8 @@ const labels = { "cluster.x-k8s.io/provider": "infrastructure-honest-paas" };
 const object = (properties: object, required?: readonly string[]) => ({ type: "object", properties, ...(required ? { required } : {}) });
 const text = (description?: string, more: object = {}) => ({ type: "string", ...(description ? { description } : {}), ...more });
 const list = (items: object, more: object = {}) => ({ type: "array", items, ...more });
-const [flag, integer] = [{ type: "boolean" }, { type: "integer" }];
+const flag = { type: "boolean" };
+const integer = { type: "integer" };
 const eksName = (maxLength: number) => ({ pattern: "^[0-9A-Za-z][A-Za-z0-9_-]*$", maxLength });
 const subnets = (description: string) => list(text(undefined, { maxLength: 100 }), { description, minItems: 1, maxItems: 32 });
 const controlPlaneEndpoint = { ...object({ host: text(), port: integer }), description: "Set by the provider." };
@@ -45,14 +46,21 @@ function definition(kind: Kind, description: string, spec: object, status: objec
     description,
   };
   return {
-    ...{ apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition" },
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
     // Cluster API finds the version that follows its contract by this label.
     metadata: { name: `${pluralOf(kind)}.${kind.apiGroup}`, labels: { ...labels, "cluster.x-k8s.io/v1beta2": servedVersion } },
     spec: {
-      ...{ group: kind.apiGroup, scope: "Namespaced", names: { kind: kind.kind, plural: pluralOf(kind), categories: ["cluster-api"] } },
+      group: kind.apiGroup,
+      scope: "Namespaced",
+      names: { kind: kind.kind, plural: pluralOf(kind), categories: ["cluster-api"] },
       versions: [
         {
-          ...{ name: servedVersion, served: true, storage: true, subresources: { status: {} }, schema: { openAPIV3Schema: schema } },
+          name: servedVersion,
+          served: true,
+          storage: true,
+          subresources: { status: {} },
+          schema: { openAPIV3Schema: schema },
           additionalPrinterColumns: [
             column("Synced", `${synced}.status`),
             column("Reason", `${synced}.reason`),
@@ -121,14 +129,20 @@ const definitions = (): readonly KubeObject[] => [
 
 function deployment(image: string, args: readonly string[]): KubeObject {
   const securityContext = {
-    ...{ runAsNonRoot: true, runAsUser: 65_532, readOnlyRootFilesystem: true, allowPrivilegeEscalation: false },
-    ...{ capabilities: { drop: ["ALL"] }, seccompProfile: { type: "RuntimeDefault" } },
+    runAsNonRoot: true,
+    runAsUser: 65_532,
+    readOnlyRootFilesystem: true,
+    allowPrivilegeEscalation: false,
+    capabilities: { drop: ["ALL"] },
+    seccompProfile: { type: "RuntimeDefault" },
   };
   const resources = { requests: { cpu: "10m", memory: "128Mi" } };
   const containers = [{ name: "controller", image, command: ["honest-paas", "capi", ...args], securityContext, resources }];
   const template = { metadata: { labels }, spec: { serviceAccountName: name, containers } };
   return {
-    ...{ apiVersion: "apps/v1", kind: "Deployment", metadata: { name, namespace: name, labels } },
+    apiVersion: "apps/v1",
+    kind: "Deployment",
+    metadata: { name, namespace: name, labels },
     // It elects no leader.
     spec: { replicas: 1, strategy: { type: "Recreate" }, selector: { matchLabels: labels }, template },
   };
@@ -136,7 +150,9 @@ function deployment(image: string, args: readonly string[]): KubeObject {
 
 /** `controller`: an image that has honest-paas on its PATH, and the flags of `honest-paas capi`. */
 export function providerManifests(controller?: { readonly image: string; readonly args: readonly string[] }): readonly KubeObject[] {
-  const [rbac, metadata, own] = ["rbac.authorization.k8s.io", { name, labels }, Object.values(kinds).map(pluralOf)];
+  const rbac = "rbac.authorization.k8s.io";
+  const metadata = { name, labels };
+  const own = Object.values(kinds).map(pluralOf);
   const apiGroups = [infrastructureGroup, controlPlaneGroup];
   const rules = [
     { apiGroups, resources: own, verbs: ["list", "watch", "patch"] },

@@ -39,19 +39,19 @@ export function must<T>(outcome: Outcome<T>, what: string): T {
 }
 
 export const condition = (type: string, holds: boolean, reason: string, message = ""): Condition => ({
-  ...{ type, status: holds ? "True" : "False" },
-  ...{ reason, message: message.slice(0, 10_000) },
+  type,
+  status: holds ? "True" : "False",
+  reason,
+  message: message.slice(0, 10_000),
 });
 
 export async function serviceOf({ client, signal, endpoint, region }: Pass, { metadata, spec }: ControlPlane): Promise<Eks> {
   const name = spec.credentialsSecretName;
   const found = must(await client.get(secret(name, metadata.namespace), { signal }), `read the Secret ${name}`);
   const value = (key: string): string => atob((found?.data as Record<string, string> | undefined)?.[key] ?? "").trim();
-  const [accessKeyId, secretAccessKey, sessionToken] = [
-    value("AWS_ACCESS_KEY_ID"),
-    value("AWS_SECRET_ACCESS_KEY"),
-    value("AWS_SESSION_TOKEN"),
-  ];
+  const accessKeyId = value("AWS_ACCESS_KEY_ID");
+  const secretAccessKey = value("AWS_SECRET_ACCESS_KEY");
+  const sessionToken = value("AWS_SESSION_TOKEN");
   if (!/^\w+$/.test(accessKeyId) || !secretAccessKey)
     throw new NotSynced(
       "CredentialsMissing",
@@ -78,7 +78,8 @@ export async function fillSpec({ client, signal }: Pass, object: Custom<unknown>
 }
 
 export async function writeStatus({ client, signal, now }: Pass, object: Custom<unknown>, { status, conditions }: Report): Promise<void> {
-  const [before, observedGeneration] = [object.status?.conditions ?? [], object.metadata.generation];
+  const before = object.status?.conditions ?? [];
+  const observedGeneration = object.metadata.generation;
   const dated = conditions.map((one) => {
     const since = before.find(({ type, status }) => type === one.type && status === one.status)?.lastTransitionTime;
     return { ...one, observedGeneration, lastTransitionTime: since ?? `${new Date(now).toISOString().slice(0, 19)}Z` };

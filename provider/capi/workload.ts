@@ -38,14 +38,19 @@ export async function renewKubeconfig(
   const noted = must(await client.get(key, { signal }), `read the Secret ${key.name}`)?.metadata.annotations ?? {};
   if (noted[serverAnnotation] === server && Math.abs(now - Date.parse(noted[issuedAnnotation] ?? "")) < renewMs) return;
   const kubeconfig = {
-    ...{ apiVersion: "v1", kind: "Config", "current-context": name },
+    apiVersion: "v1",
+    kind: "Config",
+    "current-context": name,
     clusters: [{ name, cluster }],
     users: [{ name, user: { token: await eks.token(found.name) } }],
     contexts: [{ name, context: { cluster: name, user: name } }],
   };
   const owner = { apiVersion: plane.apiVersion, kind: plane.kind, name: plane.metadata.name, uid: plane.metadata.uid, controller: true };
   const metadata = {
-    ...{ name: key.name, namespace: String(key.namespace), labels: { [clusterNameLabel]: name }, ownerReferences: [owner] },
+    name: key.name,
+    namespace: String(key.namespace),
+    labels: { [clusterNameLabel]: name },
+    ownerReferences: [owner],
     annotations: { [issuedAnnotation]: new Date(now).toISOString(), [serverAnnotation]: server },
   };
   const data = { value: Buffer.from(JSON.stringify(kubeconfig)).toString("base64") };

@@ -29,7 +29,8 @@ function text({ obstacles, warnings }: Checked, spec: object | null): string {
 }
 
 async function check(flags: FlagValues, io: Io): Promise<number> {
-  const [endpoint, given] = [endpointFrom(flags), first(flags, "pki-folder")];
+  const endpoint = endpointFrom(flags);
+  const given = first(flags, "pki-folder");
   if (!given) throw new UserError("Missing --pki-folder. It is a copy of /etc/kubernetes/pki from a control plane node.");
   const folder = resolve(io.cwd, given);
   const { ca, sa } = importPki(folder, Date.now());

@@ -64,7 +64,8 @@ const controller: Command = {
       everyMs: durationIn("s", flags, "interval", { min: 1, max: 120, otherwise: 15 }) * 1_000,
     };
     const { endpoint, transport } = managementCluster(flags, io);
-    const [client, clock] = [clientOver(transport, endpoint), systemClock];
+    const client = clientOver(transport, endpoint);
+    const clock = systemClock;
     const log = (message: string): void => io.say(`${new Date().toISOString()} ${message}`);
     let known: readonly string[] = [];
     const report = (problems: readonly string[]): void => {

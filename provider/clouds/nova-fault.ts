@@ -14,7 +14,8 @@ interface ServerDocument {
  */
 export async function novaFault(vendor: Vendor, id: string, env: Environment = process.env): Promise<string | null> {
   const { state } = await vendor.readData("openstack_identity_auth_scope_v3", { name: "honest-paas", set_token_id: true });
-  const [token, region] = [text(state?.token_id), text(state?.region)];
+  const token = text(state?.token_id);
+  const region = text(state?.region);
   const endpoint = objects(state?.service_catalog)
     .filter(({ type }) => type === "compute")
     .flatMap(({ endpoints }) => objects(endpoints))

@@ -45,7 +45,8 @@ export async function withHelm<T>(options: HelmOptions, work: (helm: HelmRun) =>
   const run: HelmRun["run"] = (args, { code, what }, input = "") =>
     new Promise((resolve, reject) => {
       const child = spawn(program, args, { cwd: folder, env, signal: options.signal, timeout: limitMs });
-      const [out, err]: [Buffer[], Buffer[]] = [[], []];
+      const out: Buffer[] = [];
+      const err: Buffer[] = [];
       child.stdout.on("data", (chunk: Buffer) => out.push(chunk));
       child.stderr.on("data", (chunk: Buffer) => err.push(chunk));
       // Helm may exit before it reads its input; the exit code tells why.

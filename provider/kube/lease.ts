@@ -25,7 +25,8 @@ export function leaseFrom(object: KubeObject | undefined): RolloutLease | null {
   const spec = (object?.spec ?? {}) as { holderIdentity?: string; acquireTime?: string; renewTime?: string };
   if (!spec.holderIdentity) return null;
   const takenAt = Date.parse(spec.acquireTime ?? "");
-  const [machineId, at] = [object?.metadata.annotations?.[machineAnnotation], Date.parse(spec.renewTime ?? "")];
+  const machineId = object?.metadata.annotations?.[machineAnnotation];
+  const at = Date.parse(spec.renewTime ?? "");
   return {
     holder: spec.holderIdentity,
     drained: object?.metadata.annotations?.[drainedAnnotation] === "true",

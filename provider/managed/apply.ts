@@ -98,7 +98,11 @@ async function applyObject(input: ApplyInput, { change }: Operation): Promise<re
   const bad = failed(answer.diagnostics);
   const version = await vendor.schemaVersion(type);
   const kept: Instance | null = answer.state && {
-    ...{ type, schema_version: version, attributes: answer.state, private: answer.private, dependencies },
+    type,
+    schema_version: version,
+    attributes: answer.state,
+    private: answer.private,
+    dependencies,
     ...(bad && !prior ? { tainted: true as const } : {}),
   };
   if (createsReplacement && kept === null && answer.none) writer.restore(name);

@@ -7,8 +7,14 @@ import { bootType, pkiType } from "./resource-types.js";
 
 /** Facts of a cluster that is not ready yet, where honest_boot gives every machine its new revision at once. */
 const unblockedFacts = {
-  ...{ reachable: true, born: true, complete: false, tornDown: false, windowOpen: true },
-  ...{ lease: null, etcd: {}, nodes: {} },
+  reachable: true,
+  born: true,
+  complete: false,
+  tornDown: false,
+  windowOpen: true,
+  lease: null,
+  etcd: {},
+  nodes: {},
 };
 
 /** Keeps the list of NotReady nodes: repairing one does not wait for the rollout order. */

@@ -18,7 +18,8 @@ export function rememberedName(name: string, state: ObjectValue | null): Json | 
 export function rememberedPlacement(group: NodeGroupSpec, state: ObjectValue): Json | null {
   const existing = workersIn(state);
   if (isPlacedExactly(group) || Object.keys(existing).length === 0) return null;
-  const [zones, size] = [group.zones, group.scaling_config.desired_size];
+  const zones = group.zones;
+  const size = group.scaling_config.desired_size;
   const configured = countsPerZone(zones, size, group.workers_per_zone ?? {});
   const kept = countsPerZone(zones, size, existing);
   return zones.every((zone) => configured.get(zone) === kept.get(zone)) ? null : { workers_per_zone: Object.fromEntries(kept) };

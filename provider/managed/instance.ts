@@ -106,7 +106,8 @@ export class InventoryWriter {
     if (isEmptyEntry(held)) this.held.delete(name);
     else this.held.set(name, held);
     for (const [type, ids] of this.idsByType) {
-      const [was, is] = [idsIn(before, type), idsIn(held, type)];
+      const was = idsIn(before, type);
+      const is = idsIn(held, type);
       if (was.join() === is.join()) continue;
       // Two entries can have the same ID, so only one occurrence goes.
       const next = ids.concat(is);

@@ -120,7 +120,15 @@ async function planOne(
   const fresh = async (held: unknown): Promise<Planned> =>
     vendor.plan({ type, prior: null, ...(await configOf(vendor, resource, null, lookUp)), private: held });
   const change = (action: Action, planned: ObjectValue | null, destroyPrivate: unknown): Change => ({
-    ...{ name, type, action, resource, prior, deposed: false, createFirst, planned, destroyPrivate },
+    name,
+    type,
+    action,
+    resource,
+    prior,
+    deposed: false,
+    createFirst,
+    planned,
+    destroyPrivate,
     dependencies: dependenciesOf(resource),
   });
   if (!prior) {
@@ -163,14 +171,31 @@ async function planDestroy({ vendorOf }: Pick<PlanInput, "vendorOf">, name: stri
   const held = prior.tainted ? {} : prior.private;
   const { private: destroyPrivate, diagnostics } = await vendor.plan({ type, prior: attributes, config: null, private: held });
   const change: Change = {
-    ...{ name, type, action: "delete", resource: null, prior, deposed, createFirst: false, planned: null, destroyPrivate, dependencies },
+    name,
+    type,
+    action: "delete",
+    resource: null,
+    prior,
+    deposed,
+    createFirst: false,
+    planned: null,
+    destroyPrivate,
+    dependencies,
   };
   return { change, diagnostics };
 }
 
 const unchanged = (name: string, prior: Instance): Change => ({
-  ...{ name, type: prior.type, action: "no-op", resource: null, prior, deposed: false, createFirst: false },
-  ...{ planned: prior.attributes, destroyPrivate: null, dependencies: prior.dependencies },
+  name,
+  type: prior.type,
+  action: "no-op",
+  resource: null,
+  prior,
+  deposed: false,
+  createFirst: false,
+  planned: prior.attributes,
+  destroyPrivate: null,
+  dependencies: prior.dependencies,
 });
 
 export const differsAfterCreate = "object-differs-after-create";

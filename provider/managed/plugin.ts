@@ -120,7 +120,9 @@ export function pluginVendor(options: PluginOptions): Vendor {
 
   async function applyChange(ask: ApplyCall): Promise<VendorResult> {
     const { type, name, known, private: held } = ask;
-    const [prior, config, planned] = [await bare(type, ask.prior), await bare(type, ask.config), await bare(type, ask.planned)];
+    const prior = await bare(type, ask.prior);
+    const config = await bare(type, ask.config);
+    const planned = await bare(type, ask.planned);
     const { journal, begun } = await watched(name, known);
     const found = planned === null ? null : options.facts.lookups(type, planned);
     const lookups: Lookups = found ? { [type]: guardedLookup(found.lookup, { ...found, address: name, type, known, begun }) } : {};
@@ -153,7 +155,7 @@ export function pluginVendor(options: PluginOptions): Vendor {
       const ids = known(type);
       if (action !== "create" || !mine(name) || (id !== null && ids.includes(id))) continue;
       const found = options.facts.lookups(type, wanted);
-      const guard = { ...{ address: name, type, known: ids, part: false }, begun: () => true };
+      const guard = { address: name, type, known: ids, part: false, begun: () => true };
       const lookups: Lookups = found ? { [type]: guardedLookup(found.lookup, guard) } : {};
       reported.push(...(await createExecutor({ ...options, journal, lookups }).clear(name)));
     }

@@ -61,9 +61,13 @@ export async function reconcile(input: ReconcileInput): Promise<Reconciled> {
     const only = round === 1 ? undefined : ({ type }: { readonly type: string }) => input.tracksCluster(type);
     const read = await refreshAll({ writer, vendorOf, signal, ...(only ? { only } : {}) });
     const plan = await planAll({ resources, inventory: writer.inventory(), vendorOf, outside, retained, justCreated });
-    const [pending, reasons] = [pendingOf(plan), reasonsOf(plan)];
+    const pending = pendingOf(plan);
+    const reasons = reasonsOf(plan);
     const end = (diagnostics: readonly Diagnostic[]): Reconciled => ({
-      ...{ did, pending, reasons, rounds: round },
+      did,
+      pending,
+      reasons,
+      rounds: round,
       diagnostics: deduplicate([...warnings, ...plan.diagnostics.filter(({ code }) => code === differsAfterCreate), ...diagnostics]),
     });
     const errors = [...read.diagnostics, ...plan.diagnostics].filter((d) => d.severity === "error");
@@ -84,7 +88,7 @@ export async function reconcile(input: ReconcileInput): Promise<Reconciled> {
 
     history = afterApply(history, work);
     log(`round ${round}: ${work.join(", ")}`);
-    const applied = await applyAll({ ...{ plan, writer, vendorOf, outside, signal, log, onCreate }, ...(onStep ? { onStep } : {}) });
+    const applied = await applyAll({ plan, writer, vendorOf, outside, signal, log, onCreate, ...(onStep ? { onStep } : {}) });
     const done = new Set(applied.done);
     for (const change of changes) if (idsOf(change).some((id) => done.has(id))) recordAction(did, change);
     warnings = deduplicate([...warnings, ...applied.diagnostics.filter((d) => d.severity === "warning")]);

@@ -18,7 +18,8 @@ const isOfObjects = (node: SchemaNode): boolean => (memberOf(node, node.type ===
 
 /** What stands in a spec for the unknown value of a field: a reference of the field's shape, or an object's required fields. */
 export function markAt(path: Path): unknown {
-  const [node, handle] = [nodeAt(path), path.join(".")];
+  const node = nodeAt(path);
+  const handle = path.join(".");
   if (node.type === "array") return isOfObjects(node) ? [] : [markOf({ handle }, "list")];
   if (isMap(node)) return isOfObjects(node) ? {} : { [markOf({ handle }, "map")]: markOf({ handle }, "map") };
   if (node.type !== "object") return markOf({ handle });

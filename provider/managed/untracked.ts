@@ -76,8 +76,10 @@ export interface ConflictSearchInput extends SearchInput {
 /** Checks planned creates for name conflicts and for objects from an interrupted run. `inventory` must include that run's checkpoint. */
 export async function findNameConflicts(input: ConflictSearchInput): Promise<readonly Diagnostic[]> {
   const { cluster, inventory, changes, vendorOf, going = nothing } = input;
-  const [writer, before] = [new InventoryWriter(inventory), new InventoryWriter(going)];
-  const [theirs, ours]: [Untracked[], Untracked[]] = [[], []];
+  const writer = new InventoryWriter(inventory);
+  const before = new InventoryWriter(going);
+  const theirs: Untracked[] = [];
+  const ours: Untracked[] = [];
   const diagnostics: Diagnostic[] = [];
   const journals = new Map<Search, JournalEntries>();
   const lookups = changes.flatMap(({ name, type, action, planned }): readonly PendingLookup[] => {
@@ -115,7 +117,8 @@ async function runLookups(
   diagnostics: Diagnostic[],
 ): Promise<void> {
   const steps = lookups.map(({ name, type, called, known, untracked, find }) => ({
-    ...{ id: name, after: [] },
+    id: name,
+    after: [],
     run: async () => {
       const found = await find();
       if (found?.kind === "ids") untracked.push(...others(found.ids, known()).map((id) => ({ name, type, called, id })));

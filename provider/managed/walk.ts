@@ -51,7 +51,8 @@ class ReadyQueue<T> {
   }
 
   private placeOf(n: number): number {
-    let [low, high] = [0, this.ready.length];
+    let low = 0;
+    let high = this.ready.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((this.ready[middle] ?? 0) > n) low = middle + 1;

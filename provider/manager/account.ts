@@ -46,7 +46,8 @@ export function credentialTransport(endpoint: string, credentials: () => Credent
         const answer = await open(wanted).catch((cause: unknown) =>
           isConnectionReset(cause) && wanted.method !== "POST" ? open(wanted) : Promise.reject(cause),
         );
-        const [date, retryAfter] = [Date.parse(answer.headers.date ?? ""), Number(answer.headers["retry-after"])];
+        const date = Date.parse(answer.headers.date ?? "");
+        const retryAfter = Number(answer.headers["retry-after"]);
         return ok({
           status: answer.statusCode ?? 0,
           text: await text(answer),

@@ -57,7 +57,8 @@ export async function runElection(election: Election, signal: AbortSignal): Prom
   const attempt = async (): Promise<"held" | "taken" | { readonly why: string }> => {
     const found = await client.get(key, call);
     if (!found.ok) return { why: describeFailure(found.failure) };
-    const [holder, version] = [holderOf(found.value), found.value?.metadata.resourceVersion ?? ""];
+    const holder = holderOf(found.value);
+    const version = found.value?.metadata.resourceVersion ?? "";
     if (version !== seen.version) seen = { version, at: clock.now() };
     if (holder !== "" && holder !== identity && clock.now() - seen.at < durationMs) return "taken";
     const wanted = leaseFor(election, identity, found.value);

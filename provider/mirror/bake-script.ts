@@ -100,15 +100,29 @@ for layer in sys.argv[1:]:
 
 /** Units that write kernel state which a container shares with its host. Stopping systemd-binfmt unregisters the host's emulators. */
 const hostGlobalUnits = [
-  ...["systemd-binfmt.service", "proc-sys-fs-binfmt_misc.automount", "proc-sys-fs-binfmt_misc.mount"],
-  ...["systemd-sysctl.service", "systemd-modules-load.service", "systemd-pstore.service"],
+  "systemd-binfmt.service",
+  "proc-sys-fs-binfmt_misc.automount",
+  "proc-sys-fs-binfmt_misc.mount",
+  "systemd-sysctl.service",
+  "systemd-modules-load.service",
+  "systemd-pstore.service",
 ] as const;
 
 /** Units that wait for or manage something that a container lacks. */
 export const maskedUnits = [
-  ...["systemd-networkd.service", "systemd-networkd-wait-online.service", "systemd-resolved.service", "systemd-logind.service"],
-  ...["getty.target", "console-getty.service", "apt-daily.timer", "apt-daily-upgrade.timer", "e2scrub_all.timer", "e2scrub_reap.service"],
-  ...["fstrim.timer", "dpkg-db-backup.timer", "haproxy.service"],
+  "systemd-networkd.service",
+  "systemd-networkd-wait-online.service",
+  "systemd-resolved.service",
+  "systemd-logind.service",
+  "getty.target",
+  "console-getty.service",
+  "apt-daily.timer",
+  "apt-daily-upgrade.timer",
+  "e2scrub_all.timer",
+  "e2scrub_reap.service",
+  "fstrim.timer",
+  "dpkg-db-backup.timer",
+  "haproxy.service",
   ...hostGlobalUnits,
 ] as const;
 

@@ -176,7 +176,11 @@ export async function buildGoModule(
         signal,
         env: {
           ...compilerEnv(process.availableMemory(), availableParallelism(), process.env),
-          ...{ CGO_ENABLED: build.cgo ? "1" : "0", GOOS: "linux", GOARCH: arch, GOFLAGS: "-mod=readonly", GOWORK: "off" },
+          CGO_ENABLED: build.cgo ? "1" : "0",
+          GOOS: "linux",
+          GOARCH: arch,
+          GOFLAGS: "-mod=readonly",
+          GOWORK: "off",
         },
       },
     );

@@ -71,7 +71,8 @@ async function socksConnect(socket: Socket, proxy: URL, target: URL): Promise<vo
   if (version !== 5) throw new Error("it is not a SOCKS5 proxy");
   const login = [1, ...counted(decode(proxy.username)), ...counted(decode(proxy.password))];
   if (method !== 0 && (method !== 2 || (await exchange(login, 2))[1] !== 0)) throw new Error("SOCKS5 authentication failed");
-  const [host, port] = [hostOf(target), portOf(target)];
+  const host = hostOf(target);
+  const port = portOf(target);
   const address = isIP(host) === 4 ? [1, ...host.split(".").map(Number)] : [3, ...counted(host)];
   const [, status, , type, first = 0] = await exchange([5, 1, 0, ...address, port >> 8, port & 255], 5);
   if (status !== 0) throw new Error(`SOCKS5 reply ${status}`);

@@ -40,7 +40,8 @@ export const keysInUse = ({ number, state }: KeyStage): readonly number[] =>
 /** The kinds of keys for which the keyring has not reached the state that the spec asks for. */
 export const keysBehind = (spec: ApiServerSpec | null | undefined, keyring: Keyring): readonly KeyKind[] =>
   keyKinds.filter((kind) => {
-    const [stage, set] = [spec?.[kind], keyring[kind]];
+    const stage = spec?.[kind];
+    const set = keyring[kind];
     return stage && (set?.keys[stage.number] === undefined || (stage.state === "retire" && set.retired < stage.number));
   });
 

@@ -109,7 +109,8 @@ export const addonPlans: Section<AddonPlans> = {
   async measure({ rounds = 9, say, signal }) {
     const name = `${process.env.HONEST_DEMO_NAME ?? "bench"}-addons`;
     const root = mkdtempSync(join(tmpdir(), "hp-bench-addons-"));
-    const [full, bare] = [join(root, "with"), join(root, "without")];
+    const full = join(root, "with");
+    const bare = join(root, "without");
     const env = { ...process.env, CHECKPOINT_DISABLE: "1", TF_CLI_CONFIG_FILE: join(root, "none.tfrc") };
     const terraform = (cwd: string, ...args: string[]) => output("terraform", [...args, "-no-color"], { cwd, env, signal });
     const timed = async (cwd: string): Promise<number> => {
@@ -135,7 +136,8 @@ export const addonPlans: Section<AddonPlans> = {
         await terraform(bare, "init");
         writeFileSync(join(full, "main.tf.json"), configuration(name, `http://${server.host}/charts`));
         await terraform(full, "apply", "-auto-approve", "-parallelism=2");
-        const [many, none]: [number[], number[]] = [[], []];
+        const many: number[] = [];
+        const none: number[] = [];
         for (let round = 0; round <= rounds; round++) {
           const pair = [await timed(full), await timed(bare)] as const;
           say(`addons: plan with ${pair[0].toFixed(2)} s, without ${pair[1].toFixed(2)} s`);

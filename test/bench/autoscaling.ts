@@ -48,7 +48,8 @@ export const autoscaling: Section<Autoscaling> = {
     try {
       await project.apply();
       const autoscaler = await connectAutoscaler(cluster);
-      const [pod, apply]: [number[], number[]] = [[], []];
+      const pod: number[] = [];
+      const apply: number[] = [];
       try {
         for (let round = 0; round < rounds; round++) {
           signal.throwIfAborted();

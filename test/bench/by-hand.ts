@@ -101,7 +101,8 @@ const inCamel = (json: JsonObject): JsonObject =>
   );
 
 function literals(lines: readonly Line[], cluster: string, references: References): (value: Json) => string {
-  const [begin, end] = ["\u0001", "\u0002"];
+  const begin = "\u0001";
+  const end = "\u0002";
   const text = (value: string): string => {
     const marked = lines.reduce(
       (said, { type, address, id }) => said.replaceAll(address, references === "fqn" ? `${begin}${id}.fqn${end}` : `${type}.${id}`),

@@ -8,7 +8,8 @@ export interface Figures {
 
 export function figures(values: readonly number[]): Figures {
   const sorted = [...values].sort((a, b) => a - b);
-  const [min, max] = [sorted[0], sorted.at(-1)];
+  const min = sorted[0];
+  const max = sorted.at(-1);
   if (min === undefined || max === undefined || sorted.some(Number.isNaN)) throw new Error(`no figures in [${values.join(", ")}]`);
   const middle = sorted.length / 2;
   const median = sorted.length % 2 ? (sorted[Math.floor(middle)] ?? min) : ((sorted[middle - 1] ?? min) + (sorted[middle] ?? min)) / 2;

@@ -6,7 +6,8 @@ import { App, TerraformProvider, TerraformStack } from "cdktf";
 
 const [kind, count, outdir, file] = process.argv.slice(2);
 const cluster = kind === "kit" ? await ofTheKit() : await byHand();
-const [begun, before] = [performance.now(), process.cpuUsage()];
+const begun = performance.now();
+const before = process.cpuUsage();
 const app = new App({ outdir });
 for (let n = 0; n < Number(count); n++) cluster(new TerraformStack(app, `c${n}`), `cluster-${n}`);
 app.synth();

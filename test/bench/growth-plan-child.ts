@@ -38,7 +38,9 @@ try {
       mib = Math.max(mib, peakMibOf(pid));
     }, 20);
   };
-  const [begun, before, children] = [performance.now(), process.cpuUsage(), childrenCpu()];
+  const begun = performance.now();
+  const before = process.cpuUsage();
+  const children = childrenCpu();
   // With -detailed-exitcode, a plan that has changes fails.
   await w.run(["plan", "-no-color", "-input=false", ...(empty ? ["-detailed-exitcode"] : [])], { started });
   const { user, system } = process.cpuUsage(before);

@@ -33,7 +33,9 @@ export interface HostedBootstrap {
 }
 
 const name = process.env.HONEST_DEMO_NAME ?? "bench";
-const [version, cidr, idleSeconds] = ["1.36.3", "10.97.2.0/24", 30];
+const version = "1.36.3";
+const cidr = "10.97.2.0/24";
+const idleSeconds = 30;
 
 const isReady = (port: number): Promise<boolean> =>
   new Promise((done) => {
@@ -108,7 +110,10 @@ async function withProject<T>(cluster: string, work: (project: ProgramProject) =
 async function measureIn(management: ProgramProject, { rounds = 5, say, signal }: Tools): Promise<HostedBootstrap> {
   await management.synth({
     iaas: { local: { images: ["python", "etcd", "konnectivity-server"] } },
-    ...{ vpcConfig: { cidr }, cloudIntegration: {}, onDestroy: { volumes: "delete" }, deletionProtection: false },
+    vpcConfig: { cidr },
+    cloudIntegration: {},
+    onDestroy: { volumes: "delete" },
+    deletionProtection: false,
     nodeGroups: {
       members: {
         instanceTypes: ["local.cpu2.mem8192"],

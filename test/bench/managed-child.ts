@@ -12,12 +12,10 @@ const resources = {
     names.map((name) => [
       name,
       {
-        ...{
-          name,
-          version: "1.36.3",
-          iaas: { hcloud: { public_endpoint: "control_planes" } },
-          access: { endpoint: "https://127.0.0.1:1" },
-        },
+        name,
+        version: "1.36.3",
+        iaas: { hcloud: { public_endpoint: "control_planes" } },
+        access: { endpoint: "https://127.0.0.1:1" },
         vpc_config: { public_access_cidrs: ["203.0.113.0/24"] },
         control_plane: { replicas: 3, zones: ["fsn1"], instance_type: "cpx32", image, etcd_volume: { size_gib: 10 } },
         deletion_protection: false,
@@ -28,7 +26,11 @@ const resources = {
     names.map((name) => [
       name,
       {
-        ...{ cluster: `\${honest_cluster.${name}.handle}`, name: "web", instance_types: ["cpx42"], image, zones: ["fsn1"] },
+        cluster: `\${honest_cluster.${name}.handle}`,
+        name: "web",
+        instance_types: ["cpx42"],
+        image,
+        zones: ["fsn1"],
         scaling_config: { desired_size: 2 },
       },
     ]),
@@ -44,7 +46,8 @@ const { w, world, close } = await managedHcloud(() => {
 const starts: number[] = [];
 async function timed(command: () => Promise<unknown>): Promise<Spent> {
   started = 0;
-  const [begun, before] = [performance.now(), process.cpuUsage()];
+  const begun = performance.now();
+  const before = process.cpuUsage();
   await command();
   starts.push(started);
   const { user, system } = process.cpuUsage(before);
@@ -58,7 +61,13 @@ try {
   const noted = notes();
   const again = await timed(() => w.run(["plan", "-no-color", "-input=false", "-detailed-exitcode"]));
   const run: ManagedRun = {
-    ...{ clusters, objects: world.objects.size, plan, apply, again, noted, mostStarts: Math.max(...starts) },
+    clusters,
+    objects: world.objects.size,
+    plan,
+    apply,
+    again,
+    noted,
+    mostStarts: Math.max(...starts),
     rssMib: process.resourceUsage().maxRSS / 1024,
   };
   process.stdout.write(`${JSON.stringify(run)}\n`);

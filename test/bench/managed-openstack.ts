@@ -90,7 +90,9 @@ export function plainFiles(resources: readonly VendorResource[], objects: Invent
   const instance = (name: string, { current }: InventoryEntry): object | null =>
     current && byName.has(name)
       ? {
-          ...{ mode: "managed", type: current.type, name: named(name) },
+          mode: "managed",
+          type: current.type,
+          name: named(name),
           provider: `provider["registry.terraform.io/${source}"]`,
           instances: [{ schema_version: current.schema_version, attributes: current.attributes, private: current.private }],
         }
@@ -98,7 +100,11 @@ export function plainFiles(resources: readonly VendorResource[], objects: Invent
   return {
     "main.tf.json": { terraform: { required_providers: { openstack: { source } } }, resource: kind(false), data: kind(true) },
     "terraform.tfstate": {
-      ...{ version: 4, terraform_version: "1.8.0", serial: 1, lineage: "00000000-0000-4000-8000-000000000001", outputs: {} },
+      version: 4,
+      terraform_version: "1.8.0",
+      serial: 1,
+      lineage: "00000000-0000-4000-8000-000000000001",
+      outputs: {},
       resources: Object.entries(objects).flatMap(([name, held]) => instance(name, held) ?? []),
     },
   };
@@ -126,7 +132,8 @@ export const managedOpenStack: Section<ManagedOpenStack> = {
   title: "A managed cluster on OpenStack",
 
   async measure({ rounds = 7, say, signal }) {
-    const [managed, plain]: [number[], number[]] = [[], []];
+    const managed: number[] = [];
+    const plain: number[] = [];
     const stage = await managedStage({ first: { groups } });
     const dir = mkdtempSync(join(tmpdir(), "honest-bench-"));
     try {
@@ -167,8 +174,11 @@ export const managedOpenStack: Section<ManagedOpenStack> = {
       const starts = { plan: plans, apply: await count(["apply", "-input=false", "-auto-approve"]) };
       say(`starts of the cloud's provider: plan ${starts.plan}, apply ${starts.apply}`);
       return {
-        ...{ resources: resources.filter(({ data }) => !data).length, managed: figures(managed), plain: figures(plain) },
-        ...{ ratio: ratios(managed, plain), starts },
+        resources: resources.filter(({ data }) => !data).length,
+        managed: figures(managed),
+        plain: figures(plain),
+        ratio: ratios(managed, plain),
+        starts,
       };
     } finally {
       await stage.close();
@@ -179,16 +189,25 @@ export const managedOpenStack: Section<ManagedOpenStack> = {
   limits: ({ ratio, starts }) => [
     {
       what: "empty plan of honest_cluster, 3 control plane nodes and 2 workers ÷ the same objects as plain resources",
-      ...{ figure: word(ratio, 2), value: ratio.median, most: 1.2, unit: "" },
+      figure: word(ratio, 2),
+      value: ratio.median,
+      most: 1.2,
+      unit: "",
     },
     // Terraform starts each provider that a configuration requires once, to read its schema; the others are ours: one, and two
     {
       what: `cloud provider starts in a plan, ${byTerraform}`,
-      ...{ figure: String(starts.plan), value: starts.plan, most: 2, unit: "" },
+      figure: String(starts.plan),
+      value: starts.plan,
+      most: 2,
+      unit: "",
     },
     {
       what: `cloud provider starts in an apply, ${byTerraform}`,
-      ...{ figure: String(starts.apply), value: starts.apply, most: 3, unit: "" },
+      figure: String(starts.apply),
+      value: starts.apply,
+      most: 3,
+      unit: "",
     },
   ],
 

@@ -100,7 +100,10 @@ export const managedClusters: Section<ManagedClusters> = {
       // fsync is slow on a shared disk; even the fastest cloud needs 100 ms to create an object
       {
         what: "managed clusters, journal and checkpoint time per object, 10 clusters",
-        ...{ figure: `${notesOfTen(runs).toFixed(1)} ms`, value: notesOfTen(runs), most: 100, unit: " ms" },
+        figure: `${notesOfTen(runs).toFixed(1)} ms`,
+        value: notesOfTen(runs),
+        most: 100,
+        unit: " ms",
       },
       { what: "managed clusters, cloud provider starts per provider process", figure: String(most), value: most, most: 1, unit: "" },
     ];
@@ -114,7 +117,11 @@ one run: wall-clock time, and in parentheses the provider's CPU time, to which t
 ${table(
   ["clusters", "cloud objects", "plan", "apply", "empty plan", "memory"],
   runs.map(({ clusters, objects, plan, apply, again, rssMib }) => [
-    ...[String(clusters), String(objects), word(plan), word(apply), word(again)],
+    String(clusters),
+    String(objects),
+    word(plan),
+    word(apply),
+    word(again),
     `${rssMib.toFixed(0)} MiB`,
   ]),
 )}
@@ -125,8 +132,11 @@ apply; a real cloud takes from 0.1 s to minutes for each object.
 ${table(
   ["clusters", "syncs to disk", "journal and checkpoint", "share of the apply", "per object"],
   runs.map((one) => [
-    ...[String(one.clusters), String(one.noted.syncs), `${one.noted.seconds.toFixed(2)} s`],
-    ...[`${((100 * one.noted.seconds) / one.apply.seconds).toFixed(0)} %`, `${notesPerObject(one).toFixed(1)} ms`],
+    String(one.clusters),
+    String(one.noted.syncs),
+    `${one.noted.seconds.toFixed(2)} s`,
+    `${((100 * one.noted.seconds) / one.apply.seconds).toFixed(0)} %`,
+    `${notesPerObject(one).toFixed(1)} ms`,
   ]),
 )}`,
 };

@@ -35,8 +35,13 @@ const configuration = (name: string): string =>
     resource: {
       honest_cluster: {
         this: {
-          ...{ name, version: "1.36.3", iaas: { local: {} }, control_plane: { replicas: 1 } },
-          ...{ cloud_integration: {}, deletion_protection: false, on_destroy: { volumes: "delete" } },
+          name,
+          version: "1.36.3",
+          iaas: { local: {} },
+          control_plane: { replicas: 1 },
+          cloud_integration: {},
+          deletion_protection: false,
+          on_destroy: { volumes: "delete" },
         },
       },
       honest_node_group: {

@@ -15,7 +15,9 @@ const calls = ["openSync", "writeSync", "fsyncSync", "closeSync", "renameSync", 
 /** Permanently wraps the writing calls of node:fs with a timer; nested calls count once. The result returns the totals since its last call. */
 export function timeNotes(): () => Noted {
   const all = fs as unknown as Record<string, Call>;
-  let [depth, ms, syncs] = [0, 0, 0];
+  let depth = 0;
+  let ms = 0;
+  let syncs = 0;
   for (const name of calls) {
     const real = all[name] as Call;
     all[name] = (...args) => {
@@ -33,7 +35,8 @@ export function timeNotes(): () => Noted {
   syncBuiltinESMExports();
   return () => {
     const noted = { seconds: ms / 1000, syncs };
-    [ms, syncs] = [0, 0];
+    ms = 0;
+    syncs = 0;
     return noted;
   };
 }

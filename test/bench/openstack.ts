@@ -61,7 +61,8 @@ export const openStack: Section<OpenStackApply> = {
   title: "Apply on OpenStack",
 
   async measure({ rounds = 3, say, signal }) {
-    const [kit, plain]: [number[], number[]] = [[], []];
+    const kit: number[] = [];
+    const plain: number[] = [];
     let resources = 0;
     for (let round = 0; round < rounds; round += 1) {
       // a new cluster each time, because the fake machines keep the CAs that they were created with

@@ -89,7 +89,8 @@ const end = "<!-- written by npm run bench: end -->";
 
 /** Replaces the generated part of the page and keeps the text outside the markers. */
 export function withGenerated(page: string, generated: string): string {
-  const [from, to] = [page.indexOf(begin), page.indexOf(end)];
+  const from = page.indexOf(begin);
+  const to = page.indexOf(end);
   if (from < 0 || to < from) throw new Error(`docs/performance.md has no lines "${begin}" and "${end}" in this order`);
   return `${page.slice(0, from + begin.length)}\n\n${generated}\n\n${page.slice(to)}`;
 }

@@ -21,7 +21,9 @@ export async function output(program: string, args: readonly string[], options: 
     if (child.pid !== undefined && child.exitCode === null && child.signalCode === null) process.kill(-child.pid, "SIGINT");
   };
   signal?.addEventListener("abort", interrupt, { once: true });
-  let [said, complained, rest] = ["", "", ""];
+  let said = "";
+  let complained = "";
+  let rest = "";
   child.stdout.on("data", (chunk: Buffer) => {
     said += chunk;
     const lines = (rest + chunk).split("\n");

@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { App, TerraformStack } from "cdktf";
 import { Cluster, HonestProvider } from "../../dist/index.js";
 
-const [clusters, outdir] = [Number(process.argv[2]), process.argv[3]];
+const clusters = Number(process.argv[2]);
+const outdir = process.argv[3];
 globalThis.gc();
 const before = process.memoryUsage().heapUsed;
 const begun = performance.now();

@@ -44,7 +44,9 @@ async function compile(layout: Layout, build: GoBuild, name: string, path: strin
   const flags = [...compilerFlags(process.env), "-ldflags", ["-s", "-w", ...stamps].join(" ")];
   const env = {
     ...compilerEnv(process.availableMemory(), availableParallelism(), process.env),
-    ...{ CGO_ENABLED: "0", GOFLAGS: "-mod=readonly", GOWORK: "off" },
+    CGO_ENABLED: "0",
+    GOFLAGS: "-mod=readonly",
+    GOWORK: "off",
   };
   await createAtomically(join(layout.bin, name), async (partial) => {
     await runProgram("go", [...verb, ...flags, "-o", partial, path], { cwd: layout.go, signal, env });

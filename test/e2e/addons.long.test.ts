@@ -17,7 +17,9 @@ const spec = {
   terminationGracePeriodSeconds: 0,
 };
 const goodbye = {
-  ...{ apiVersion: "batch/v1", kind: "Job", metadata: { name: "goodbye", annotations: { "helm.sh/hook": "pre-delete" } } },
+  apiVersion: "batch/v1",
+  kind: "Job",
+  metadata: { name: "goodbye", annotations: { "helm.sh/hook": "pre-delete" } },
   spec: {
     template: { spec: { restartPolicy: "Never", containers: [{ name: "main", image: componentImages.debian, command: ["true"] }] } },
   },

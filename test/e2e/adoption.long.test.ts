@@ -117,7 +117,8 @@ describe.each([
   it("migrates the control plane while the workload and the old endpoint keep working", { timeout: 15 * minutes }, async () => {
     const [ca = "", key = ""] = ["ca.crt", "ca.key"].map((file) => readFileSync(join(old.pkiFolder, file), "utf8"));
     expect(new X509Certificate(ca).publicKey.asymmetricKeyType).toBe("rsa");
-    const [before, token] = [await oldKubectl(...pod), (await oldKubectl("create", "token", "default")).trim()];
+    const before = await oldKubectl(...pod);
+    const token = (await oldKubectl("create", "token", "default")).trim();
     const access = { endpoint: old.endpoint, server_name: kubeadmServerName, ca_bundle: ca, client_ca_cert: ca, client_ca_key: key };
     const client = connect(access, { issue: issueClient });
     const writer = startWriter(client);

@@ -70,12 +70,21 @@ beforeAll(async () => {
     ...(await machineFiles(work, folder, components, arch)).filter(({ to }) => !/\/(kube|etcd|crictl|cni\/)/.test(to)),
     { from: archive, to: "/bake-input/images.tar" },
   ];
-  const [command, changes] = [["/bin/sh", "/bake-input/bake.sh"], ['CMD ["/lib/systemd/systemd"]']];
+  const command = ["/bin/sh", "/bake-input/bake.sh"];
+  const changes = ['CMD ["/lib/systemd/systemd"]'];
   await engine.bakeImage({ from: baseImageTag(), tag, files: () => tarOf(files), command, volume: "/bake", changes, log, signal });
   const network = await createNetwork(engine, { cluster, name: "net", cidr: "10.213.79.0/24", internal: true, mtu: null });
   const machine = await createMachine(engine, {
-    ...{ cluster, name: `${cluster}-a`, networkId: network.id, address: "10.213.79.11", zone: null, image: tag, hostname: null },
-    ...{ shape: { cpus: 2, memoryMib: 1024 }, userData: Buffer.from("#cloud-config\nlocale: false\n"), diskIds: [] },
+    cluster,
+    name: `${cluster}-a`,
+    networkId: network.id,
+    address: "10.213.79.11",
+    zone: null,
+    image: tag,
+    hostname: null,
+    shape: { cpus: 2, memoryMib: 1024 },
+    userData: Buffer.from("#cloud-config\nlocale: false\n"),
+    diskIds: [],
     nameFor: (id) => id,
   });
   container = machine.container;

@@ -91,7 +91,8 @@ describe("bootstrap of three control plane nodes", () => {
     console.log(`${order.join(", ")}: born and handed over ${((Date.now() - begun) / 1000).toFixed(1)} s after the second apply began`);
 
     // the membership that the first apply recorded could not be planned while no API answered: its Node gets labels and mark now
-    const [names, plan] = [(await cluster.nodes()).map((node) => node.name), await cluster.plan()];
+    const names = (await cluster.nodes()).map((node) => node.name);
+    const plan = await cluster.plan();
     expect(names.sort()).toEqual(letters.map(machine));
     expect(plan.stdout).toContain('"bare" -> "member"');
     expect(plan.stdout).toContain("Plan: 0 to add, 1 to change, 0 to destroy.");

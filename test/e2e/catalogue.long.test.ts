@@ -16,7 +16,9 @@ import { type WorkloadCluster, workloadCluster } from "./workloads/cluster.js";
 const base = { deletionProtection: false, controlPlane: { replicas: 1 } };
 const long = { timeout: 240_000, interval: 2_000 };
 const pod = (name: string, container: object, spec: object = {}, namespace = "default") => ({
-  ...{ apiVersion: "v1", kind: "Pod", metadata: { name, namespace } },
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name, namespace },
   spec: {
     terminationGracePeriodSeconds: 0,
     containers: [{ name, image: componentImages.debian, command: ["sleep", "3600"], ...container }],
@@ -120,7 +122,8 @@ describe("a GPU node group in HCL", () => {
 });
 
 describe("Velero", () => {
-  const [source, target] = [workloadCluster("e2e-velero-a"), workloadCluster("e2e-velero-b")];
+  const source = workloadCluster("e2e-velero-a");
+  const target = workloadCluster("e2e-velero-b");
   const passphrase = "canary of the volumes' files";
   let s3: S3Server;
   const relays: Server[] = [];

@@ -54,11 +54,14 @@ async function under(address: string, change: () => Promise<unknown>): Promise<r
 }
 
 describe("cloud_integration on a local cluster", { timeout: 1_200_000 }, () => {
-  let [web, notes, history] = ["", "", ""];
+  let web = "";
+  let notes = "";
+  let history = "";
 
   it("replaces only the worker when it is turned on, and the plan counts it", async () => {
     await cluster.change({ ...baseProps, onDestroy: { volumes: "delete" } });
-    const [before, old] = [await nodes(), await worker()];
+    const before = await nodes();
+    const old = await worker();
     await project.synth(merged(cluster.props(), { cloudIntegration: {} }));
     expect(words(await project.terraform(["plan", "-no-color"]))).toContain(
       `1 worker has a provider ID that starts with honest://: ${old}`,
@@ -86,7 +89,8 @@ describe("cloud_integration on a local cluster", { timeout: 1_200_000 }, () => {
     await cluster.create(webDeployment("web", { replicas: 2 }), webService("web"), budget);
     await cluster.create(claim("notes"), webDeployment("notes", { claim: "notes" }), webService("notes"));
     await kubectl("rollout", "status", "deployment", "--timeout=240s");
-    [web, notes] = [await addressOf(kubectl, "web"), await addressOf(kubectl, "notes")];
+    web = await addressOf(kubectl, "web");
+    notes = await addressOf(kubectl, "notes");
     const first = await worker();
     await expect.poll(() => ask(web), patiently).toBe(first);
 
@@ -146,7 +150,8 @@ describe("cloud_integration on a local cluster", { timeout: 1_200_000 }, () => {
       claim("archive", { storageClassName: "retained" }),
     );
     await kubectl("wait", "--for=jsonpath={.status.phase}=Bound", "pvc/archive", "--timeout=120s");
-    const [disk, volume] = [await diskOf(kubectl, "archive"), await kubectl("get", "pvc", "archive", "-o", "jsonpath={.spec.volumeName}")];
+    const disk = await diskOf(kubectl, "archive");
+    const volume = await kubectl("get", "pvc", "archive", "-o", "jsonpath={.spec.volumeName}");
 
     // honest_node_group drains its workers before the teardown, and the last replica has nowhere to go.
     await kubectl("delete", "poddisruptionbudget", "web");

@@ -19,7 +19,8 @@ let project: UserProject;
 const destroy = () => must(project.terraform(["destroy", "-auto-approve", "-no-color", "-input=false"]));
 
 beforeAll(async () => {
-  const [tarball, path] = [await packTarball(temporary), [await kubectlFolder()]];
+  const tarball = await packTarball(temporary);
+  const path = [await kubectlFolder()];
   project = await userProject({ tarball, kit: "cdktf", program: example("main.ts"), name: "hosted", path });
 });
 

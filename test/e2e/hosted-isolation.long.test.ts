@@ -8,7 +8,8 @@ import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { baseProps, merged, type WorkloadCluster, workloadCluster } from "./workloads/cluster.js";
 
 const shardName = "e2e-iso";
-const [one, two] = [workloadCluster("iso-one"), workloadCluster("iso-two")];
+const one = workloadCluster("iso-one");
+const two = workloadCluster("iso-two");
 const namespaceOf = ({ name }: WorkloadCluster): string => hostedNamespace(shardName, name);
 const port = 8443;
 let management: Management;
@@ -21,13 +22,17 @@ const dial = (address: string) => `import socket; s = socket.socket(); s.settime
 
 /** Answers with its label, and logs each connection. */
 const server = (name: string, label: string, namespace = "default") => ({
-  ...{ apiVersion: "v1", kind: "Pod", metadata: { name, namespace, labels: { name } } },
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name, namespace, labels: { name } },
   spec: {
     terminationGracePeriodSeconds: 0,
     securityContext: { runAsNonRoot: true, runAsUser: 1000, seccompProfile: { type: "RuntimeDefault" } },
     containers: [
       {
-        ...{ name, image: componentImages.node, resources: { requests: { cpu: "50m" }, limits: { memory: "128Mi" } } },
+        name,
+        image: componentImages.node,
+        resources: { requests: { cpu: "50m" }, limits: { memory: "128Mi" } },
         securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
         command: [
           "node",
@@ -101,14 +106,22 @@ describe("with a server beside the member, which its network policy lets it reac
       },
       { apiVersion: "v1", kind: "Service", ...meta, spec: { type: "ExternalName", externalName: canary, ports: [{ port }] } },
       {
-        ...{ apiVersion: "apiregistration.k8s.io/v1", kind: "APIService", metadata: { name: "v1.canary.example.org" } },
+        apiVersion: "apiregistration.k8s.io/v1",
+        kind: "APIService",
+        metadata: { name: "v1.canary.example.org" },
         spec: {
-          ...{ group: "canary.example.org", version: "v1", groupPriorityMinimum: 1, versionPriority: 1, insecureSkipTLSVerify: true },
+          group: "canary.example.org",
+          version: "v1",
+          groupPriorityMinimum: 1,
+          versionPriority: 1,
+          insecureSkipTLSVerify: true,
           service: { name: "canary", namespace: "default", port },
         },
       },
       {
-        ...{ apiVersion: "v1", kind: "Node", ...meta },
+        apiVersion: "v1",
+        kind: "Node",
+        ...meta,
         status: { addresses: [{ type: "InternalIP", address: canary }], daemonEndpoints: { kubeletEndpoint: { Port: port } } },
       },
     );
@@ -137,7 +150,9 @@ describe("with a server beside the member, which its network policy lets it reac
     const issuers = { canary: { issuer: { url: `https://${canary}:${port}`, audiences: ["a"] } } };
     const name = `${one.name}-${shardName}-a`;
     const object = (kind: string, what: string, values: Record<string, object>) => ({
-      ...{ apiVersion: "v1", kind, metadata: { name: `honest-paas-${what}`, namespace: "kube-system" } },
+      apiVersion: "v1",
+      kind,
+      metadata: { name: `honest-paas-${what}`, namespace: "kube-system" },
       [kind === "Secret" ? "stringData" : "data"]: Object.fromEntries(
         Object.entries(values).map(([key, value]) => [key, JSON.stringify(value)]),
       ),

@@ -37,8 +37,11 @@ beforeAll(async () => {
   shard = await shardIn(management, name, { egressCidrs: [`${host}/32`] });
   await tenant.change(
     merged(baseProps, {
-      ...{ vpcConfig: { cidr: "10.213.78.0/24" }, controlPlane: { mode: "hosted", hosted: { shard: shard.handle } } },
-      ...{ accessConfig: { oidc: [] }, encryptionConfig: {}, enabledClusterLogTypes: ["audit"] },
+      vpcConfig: { cidr: "10.213.78.0/24" },
+      controlPlane: { mode: "hosted", hosted: { shard: shard.handle } },
+      accessConfig: { oidc: [] },
+      encryptionConfig: {},
+      enabledClusterLogTypes: ["audit"],
       workloadIdentity: { issuerUrl: "https://issuer.example.org/keys" },
     }),
   );
@@ -79,7 +82,8 @@ describe("features", () => {
           target: { s3: { endpoint: s3.endpoint, bucket: s3.bucket, accessKeyId: s3.accessKeyId, secretAccessKey: s3.secretAccessKey } },
         },
       });
-      const [api, token] = [await server(), await issuer.token("ann")];
+      const api = await server();
+      const token = await issuer.token("ann");
       await expect.poll(() => whoIs(api, token), patiently).toEqual(["corp:ann", "corp:dev"]);
       await expect.poll(() => whoIs(api, "known"), patiently).toEqual(["bob"]);
       await expect.poll(() => readdirSync(s3.folder, { recursive: true }).join(), patiently).toContain(".jsonl.gz");

@@ -100,7 +100,8 @@ describe("upgrade", () => {
   it("takes a snapshot, then restarts one member at a time", async () => {
     const seen: { down: number; upgraded: number; asked: boolean }[] = [];
     const look = async () => {
-      const [all, snapshots] = [await members.read(), await members.notes<{ asked?: { name?: string } }>("snapshots")];
+      const all = await members.read();
+      const snapshots = await members.notes<{ asked?: { name?: string } }>("snapshots");
       const count = (test: (member: (typeof all)[number]) => boolean) => all.filter(test).length;
       const asked = snapshots.some((one) => one.asked?.name);
       seen.push({ down: count(({ unready }) => unready !== null), upgraded: count(({ version }) => version === "1.36.3"), asked });
@@ -116,7 +117,9 @@ describe("upgrade", () => {
 
 describe("without an apply", () => {
   withMembers("unattended", {
-    ...{ replicas: 1, certificate_lifetime: "3m", certificate_renew_before: "135s" },
+    replicas: 1,
+    certificate_lifetime: "3m",
+    certificate_renew_before: "135s",
     component_flags: { "etcd.quota-backend-bytes": String(24 << 20) },
   });
 

@@ -40,7 +40,8 @@ describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluste
   });
 
   it("serves while the management API is down, and restarts a member's containers", async () => {
-    const [controlPlane, worker] = [`${management.cluster.name}-cp-a`, (await nodes())[0] ?? ""];
+    const controlPlane = `${management.cluster.name}-cp-a`;
+    const worker = (await nodes())[0] ?? "";
     const manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     const running = async (name: string) =>
       (await on(worker, "crictl", "ps", "-q", "--name", `^${name}$`, "--label", "io.kubernetes.pod.name=member-a-0")).trim();
@@ -69,7 +70,8 @@ describe.skipIf(process.env.HONEST_MANAGEMENT)("outages of the management cluste
   });
 
   it("keeps its members running while the only gateway is down, and serves again when it is back", async () => {
-    const [gateway, worker] = [`${management.cluster.name}-cp-a`, (await nodes())[0] ?? ""];
+    const gateway = `${management.cluster.name}-cp-a`;
+    const worker = (await nodes())[0] ?? "";
     const running = async (name: string) => (await on(worker, "crictl", "ps", "-q", "--name", `^(${name})$`)).trim().split("\n").sort();
     const before = await running("etcd|kube-apiserver");
     const writer = startWriter(members.client, "writer", 250);

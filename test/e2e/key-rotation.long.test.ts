@@ -63,7 +63,8 @@ async function newToken(): Promise<string | undefined> {
 
 /** Creates a Secret and reads it back, each through any API server. A broken connection is no fault of a key, and is not counted. */
 function startLoad(): () => Promise<{ readonly written: readonly string[]; readonly wrong: readonly string[] }> {
-  const [written, wrong]: [string[], string[]] = [[], []];
+  const written: string[] = [];
+  const wrong: string[] = [];
   const secrets = "/api/v1/namespaces/default/secrets";
   let going = true;
   const loop = (async () => {
@@ -96,13 +97,21 @@ describe.skipIf(missing)("rotating both keys", () => {
 
   beforeAll(async () => {
     await cluster.change({
-      ...{ iaas: { local: {} }, deletionProtection: false, vpcConfig: { cidr: "10.213.94.0/24" }, controlPlane: { replicas: 3 } },
-      ...{ accessConfig: { oidc: [] }, encryptionConfig: {} },
-      ...{ enabledClusterLogTypes: ["audit"], audit: { level: "request", maxSizeMib: 1, keep: 4 } },
+      iaas: { local: {} },
+      deletionProtection: false,
+      vpcConfig: { cidr: "10.213.94.0/24" },
+      controlPlane: { replicas: 3 },
+      accessConfig: { oidc: [] },
+      encryptionConfig: {},
+      enabledClusterLogTypes: ["audit"],
+      audit: { level: "request", maxSizeMib: 1, keep: 4 },
     });
-    [s3, up, down] = [await startS3(path, gateway), await startIssuer(gateway, {}), await startIssuer(gateway, {})];
+    s3 = await startS3(path, gateway);
+    up = await startIssuer(gateway, {});
+    down = await startIssuer(gateway, {});
     const access = JSON.parse((await cluster.project.terraform(["output", "-json", "honest_access"])).stdout);
-    [server, client] = [access, connect(access, { issue: issueClient })];
+    server = access;
+    client = connect(access, { issue: issueClient });
     await cluster.kubectl("create", "secret", "generic", "canary", `--from-literal=value=${canary}`);
     await cluster.kubectl("create", "rolebinding", "load", "--clusterrole=edit", "--serviceaccount=default:default");
     const { endpoint, bucket, accessKeyId, secretAccessKey } = s3;
@@ -111,7 +120,9 @@ describe.skipIf(missing)("rotating both keys", () => {
     await cluster.change({ accessConfig: { oidc }, audit: { target }, backup: { schedule: "1m", target: { ...target, passphrase } } });
     snapshot = await eventually("an uploaded snapshot", 300, async () => objects("manifest.json").at(-1)?.split("/").at(-2));
     await cluster.change({ backup: { schedule: "off" } });
-    [oldToken, ann, bob] = [(await newToken()) ?? "", await up.token("ann"), await down.token("bob")];
+    oldToken = (await newToken()) ?? "";
+    ann = await up.token("ann");
+    bob = await down.token("bob");
     stopLoad = startLoad();
   }, 1_500_000);
 

@@ -37,7 +37,8 @@ describe("three control plane nodes", () => {
   let before: object;
   let future = "";
   /** What the client's number was when the snapshot was begun and when it was there. */
-  let [least, most] = [0, 0];
+  let least = 0;
+  let most = 0;
 
   const apply = async (manifest: string): Promise<void> => {
     const done = await cluster.project.kubectl(["apply", "-f", "-"], { input: manifest });

@@ -6,7 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ChangedCluster } from "../support/changed-cluster.js";
 import { type Finished, run } from "../support/demo-project.js";
 
-const [name, version] = ["e2e-roll", "1.36.3"];
+const name = "e2e-roll";
+const version = "1.36.3";
 const cluster = new ChangedCluster(name, 3, 1, version);
 const [a, b, c] = ["a", "b", "c"].map((letter) => `${name}-cp-${letter}`) as [string, string, string];
 
@@ -36,7 +37,8 @@ const running = async (): Promise<readonly string[]> =>
 
 /** Runs it beside a client; afterwards the cluster is whole, the same, and never had fewer machines than `least`. */
 async function unharmed(what: string, least: number, change: () => Promise<void>): Promise<void> {
-  let [fewest, looking] = [3, true];
+  let fewest = 3;
+  let looking = true;
   const looks = (async () => {
     for (; looking; await sleep(500)) fewest = Math.min(fewest, (await running()).length);
   })();

@@ -32,7 +32,9 @@ async function tenantOf(name: string, settings: Json, more: Json = {}, env: Reco
   const key = { id, secret, sessionToken: undefined, expiresAt: null };
   const eks = eksClient(service.url, key);
   return {
-    ...{ eks, key, v1: fleetClient(`${service.url}/api/v1/projects/${name}`, key) },
+    eks,
+    key,
+    v1: fleetClient(`${service.url}/api/v1/projects/${name}`, key),
     async reaches(status: string, operation: OperationName, input: Json): Promise<Json> {
       const ended = await eventually(`${operation} is ${status}`, 500, async () => {
         const { status: code, value } = await eks.attempt(operation, input);
@@ -68,7 +70,8 @@ afterAll(async () => {
 });
 
 describe("a dedicated cluster in its project's network", () => {
-  const [project, name] = ["fleet-network", "fleet-own"];
+  const project = "fleet-network";
+  const name = "fleet-own";
   const group = { clusterName: name, nodegroupName: "web" };
   let tenant: Tenant;
 
@@ -98,14 +101,16 @@ describe("a dedicated cluster in its project's network", () => {
     await cli(["rollout", "start", "--release", "--soak", "0"]);
     await eventually("the rollout has ended", 200, async () => (/rollout (finished|halted)/.test(service.log()) ? true : undefined));
     expect(JSON.parse(await cli(["status", "--json"]))).toMatchObject({
-      ...{ shards: [{ clusters: 1, unhealthy: 0, drifted: 0 }], issues: [] },
+      shards: [{ clusters: 1, unhealthy: 0, drifted: 0 }],
+      issues: [],
       rollouts: [{ status: "finished", waves: [{ stage: "canary", updated: 1 }] }],
     });
   });
 
   it("leaves with empty plans for itself and the network", async () => {
     await cli(["detach", "--cluster", `acme/${project}/${name}`, "--out", "mine"]);
-    const [cluster, network] = [await outside(builtCli, join(folder, "mine")), await outside(builtCli, join(folder, "mine/network"))];
+    const cluster = await outside(builtCli, join(folder, "mine"));
+    const network = await outside(builtCli, join(folder, "mine/network"));
     expect(await Promise.all([cluster.changes(), network.changes()])).toEqual(["", ""]);
     await tenant.eks.call("DeleteCluster", { name });
     await cluster.destroy();

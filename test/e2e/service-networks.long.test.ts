@@ -13,8 +13,11 @@ import { must } from "../support/user-project.js";
 const folder = mkdtempSync(join(tmpdir(), "hp-networks-"));
 const dataDir = ["--data-dir", join(folder, "data")];
 const ranges = { "tenancy-red": "10.97.201", "tenancy-blue": "10.97.202" };
-const [red, blue] = ["/projects/tenancy-red", "/projects/tenancy-blue"];
-const [first, second, foreign] = ["tenancy-one", "tenancy-two", "tenancy-far"];
+const red = "/projects/tenancy-red";
+const blue = "/projects/tenancy-blue";
+const first = "tenancy-one";
+const second = "tenancy-two";
+const foreign = "tenancy-far";
 let service: Served;
 let inRed: { eks: Eks; v1: V1 };
 let inBlue: { eks: Eks; v1: V1 };
@@ -63,7 +66,8 @@ beforeAll(async () => {
       v1: v1Client(service.url, { id, secret }),
     };
   };
-  [inRed, inBlue] = [await clients("tenancy-red"), await clients("tenancy-blue")];
+  inRed = await clients("tenancy-red");
+  inBlue = await clients("tenancy-blue");
 });
 
 beforeEach(({ onTestFailed }) => onTestFailed(() => console.log(service.log().match(/^.*run failed.*$/gm))));

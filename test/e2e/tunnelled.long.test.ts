@@ -28,7 +28,7 @@ const routersReady = () =>
   eventually("kube-router on every machine", 120, async () => {
     const { items } = JSON.parse(await routers()) as { items: { status: { containerStatuses?: { ready: boolean }[] } }[] };
     const ready = items.filter(({ status }) => status.containerStatuses?.every((one) => one.ready));
-    const [daemons] = [(await must(kubectl(["-n", "kube-system", "get", "ds", "kube-router", "-o", "json"]))).stdout];
+    const daemons = (await must(kubectl(["-n", "kube-system", "get", "ds", "kube-router", "-o", "json"]))).stdout;
     const { status, metadata } = JSON.parse(daemons) as { status: Record<string, number>; metadata: { generation: number } };
     const rolled = status.updatedNumberScheduled === machines.length && status.observedGeneration === metadata.generation;
     return rolled && ready.length === machines.length ? true : undefined;
@@ -94,7 +94,9 @@ describe("pods whose packets are wrapped", () => {
     await apply("tunnelled");
     await routersReady();
     await dropPods(machines, "10.244.0.0/16");
-    const [p0, p1, p2] = [await addressOf("p0"), await addressOf("p1"), await addressOf("p2")];
+    const p0 = await addressOf("p0");
+    const p1 = await addressOf("p1");
+    const p2 = await addressOf("p2");
     const service = "p2.default.svc.cluster.local:80";
     for (const [from, target] of [
       ["p0", `${p1}:8080`],

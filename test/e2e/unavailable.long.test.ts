@@ -19,7 +19,10 @@ const containers = async (): Promise<readonly string[]> => {
 
 /** Most machines and fewest Ready workers while `change` runs, looked at twice a second. */
 async function during(change: () => Promise<unknown>) {
-  let [most, fewest, looks, ended] = [0, workers, 0, false];
+  let most = 0;
+  let fewest = workers;
+  let looks = 0;
+  let ended = false;
   const look = async (): Promise<void> => {
     const [machines, nodes] = await Promise.all([containers(), cluster.nodes()]);
     most = Math.max(most, machines.length);

@@ -6,7 +6,8 @@ import { componentsOf } from "../../provider/mirror/versions.js";
 import { ChangedCluster } from "../support/changed-cluster.js";
 import { eventually } from "../support/demo-project.js";
 
-const [from, to] = ["1.35.8", "1.36.3"];
+const from = "1.35.8";
+const to = "1.36.3";
 const cluster = new ChangedCluster("e2e-minor", 1, 1, from);
 
 /** The image of CoreDNS that the table of versions gives. */

@@ -3,7 +3,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ChangedCluster, seeded } from "../support/changed-cluster.js";
 
-const [from, to] = ["1.36.3", "1.37.2"];
+const from = "1.36.3";
+const to = "1.37.2";
 const cluster = new ChangedCluster("e2e-upgrade", 3, 2, from);
 const { seed, below } = seeded();
 

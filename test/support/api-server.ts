@@ -78,7 +78,8 @@ export async function startApiServer(flags: readonly string[] = []): Promise<Api
     rmSync(folder, { recursive: true, force: true });
   };
   // Unix sockets in the folder, named like host and port as etcd demands
-  const [clients, peers] = ["unix://clients:0", "unix://peers:0"];
+  const clients = "unix://clients:0";
+  const peers = "unix://peers:0";
   start(etcd, [
     ...["--data-dir=etcd", "--unsafe-no-fsync", "--log-level=error", `--initial-cluster=default=${peers}`],
     ...[`--listen-client-urls=${clients}`, `--advertise-client-urls=${clients}`],

@@ -22,7 +22,8 @@ export async function startWatcher(access: Access, name = "writer"): Promise<{ l
   const { cert, key } = await issueClient({ caCert: access.client_ca_cert, caKey: access.client_ca_key, ...identity });
   const stopping = new AbortController();
   const numbers: number[] = [];
-  let [version, relists] = ["", 0];
+  let version = "";
+  let relists = 0;
   const onEvent = ({ type, object }: WatchEvent): void => {
     version = type === "ERROR" ? "" : (object.metadata.resourceVersion ?? version);
     if (type === "ERROR") relists += 1;

@@ -39,13 +39,21 @@ export function startWriter(client: Pick<KubeClient, "get" | "create" | "replace
   const key = configMap(name, "default");
   const lost: Lost[] = [];
   const reasons = new Set<string>();
-  let [writes, failures, failedTwice, longestGapMs, going] = [0, 0, 0, 0, true];
-  let [next, confirmed] = [0, -1];
+  let writes = 0;
+  let failures = 0;
+  let failedTwice = 0;
+  let longestGapMs = 0;
+  let going = true;
+  let next = 0;
+  let confirmed = -1;
   let good = Date.now();
   let gapFrom = good;
   const endGap = (): void => {
     const now = Date.now();
-    if (now - good > longestGapMs) [longestGapMs, gapFrom] = [now - good, good];
+    if (now - good > longestGapMs) {
+      longestGapMs = now - good;
+      gapFrom = good;
+    }
     good = now;
   };
 

@@ -7,8 +7,15 @@ import { testContext } from "./context.js";
 
 export const barrierConfig = (over: ObjectValue = {}): ObjectValue =>
   fillDefaults(honestBarrier.schema.attributes, {
-    ...{ cluster: "demo", version: "1.36.3", uid: "u", token_seed: "00", endpoint_name: "api.demo.honest.internal" },
-    ...{ pod_ipv4_cidr: "10.244.0.0/16", service_ipv4_cidr: "10.96.0.0/16", members: { "demo-cp-a": "10.98.0.11" }, workers: {} },
+    cluster: "demo",
+    version: "1.36.3",
+    uid: "u",
+    token_seed: "00",
+    endpoint_name: "api.demo.honest.internal",
+    pod_ipv4_cidr: "10.244.0.0/16",
+    service_ipv4_cidr: "10.96.0.0/16",
+    members: { "demo-cp-a": "10.98.0.11" },
+    workers: {},
     // A plan makes no request.
     access: { endpoint: "https://127.0.0.1:9", ca_bundle: "x", client_ca_cert: "x", client_ca_key: "x" },
     ...over,

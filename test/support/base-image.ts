@@ -11,8 +11,23 @@ const run = promisify(execFile);
 export type Suite = "bookworm" | "trixie";
 
 const packages = [
-  ...["systemd", "systemd-sysv", "udev", "dbus", "cloud-init", "locales", "iproute2", "e2fsprogs", "procps"],
-  ...["util-linux", "haproxy", "mount", "ca-certificates", "python3-yaml", "kmod", "openssl", "curl"],
+  "systemd",
+  "systemd-sysv",
+  "udev",
+  "dbus",
+  "cloud-init",
+  "locales",
+  "iproute2",
+  "e2fsprogs",
+  "procps",
+  "util-linux",
+  "haproxy",
+  "mount",
+  "ca-certificates",
+  "python3-yaml",
+  "kmod",
+  "openssl",
+  "curl",
 ];
 
 // Everything that decides the bytes of the image; a change makes a new tag.

@@ -6,8 +6,17 @@ import { run } from "./demo-project.js";
 
 /** The optional parts of FOCUS that the export has. */
 const features = [
-  ...["ACCOUNT_NAMING", "MULTIPLE_PRICING_CATEGORIES", "NEGOTIATED_PRICING", "PUBLIC_PRICE_LIST", "USAGE_MEASUREMENT", "UNIT_PRICING"],
-  ...["SUB_ACCOUNT", "BILLING_BASED_ON_PROVISIONED_RESOURCES", "RESOURCE_TYPE_ASSIGNMENT", "REGION", "TAGGING"],
+  "ACCOUNT_NAMING",
+  "MULTIPLE_PRICING_CATEGORIES",
+  "NEGOTIATED_PRICING",
+  "PUBLIC_PRICE_LIST",
+  "USAGE_MEASUREMENT",
+  "UNIT_PRICING",
+  "SUB_ACCOUNT",
+  "BILLING_BASED_ON_PROVISIONED_RESOURCES",
+  "RESOURCE_TYPE_ASSIGNMENT",
+  "REGION",
+  "TAGGING",
 ].map((name) => `${name}_SUPPORTED`);
 
 /** "Null without an invoice" and "not null with one". The validator reports one of them as failed for any file, and judges their OR. */

@@ -11,8 +11,10 @@ export interface LastPage {
 
 /** Follows redirects and submits the first form of each page with its hidden fields and `typed`, until a page has none. */
 export async function browse(start: string, typed: Readonly<Record<string, string>>, ca: string): Promise<LastPage> {
-  const [dispatcher, cookies] = [new Agent({ connect: { ca } }), new Map<string, string>()];
-  let [url, body] = [start, undefined as URLSearchParams | undefined];
+  const dispatcher = new Agent({ connect: { ca } });
+  const cookies = new Map<string, string>();
+  let url = start;
+  let body = undefined as URLSearchParams | undefined;
   for (let pages = 0; pages < 20; pages += 1) {
     const headers = { cookie: [...cookies.values()].join("; ") };
     const response = await fetch(url, { dispatcher, headers, redirect: "manual", ...(body ? { method: "POST", body } : {}) });
@@ -22,7 +24,8 @@ export async function browse(start: string, typed: Readonly<Record<string, strin
     const next = response.headers.get("location") ?? action;
     if (!next) return dispatcher.close().then(() => ({ url, status: response.status, html, cookies }));
     const hidden = [...html.matchAll(/<input type="hidden" name="(\w+)" value="([^"]*)"/g)].map(([, name, value]) => [name, value]);
-    [url, body] = [new URL(next, url).href, action ? new URLSearchParams({ ...Object.fromEntries(hidden), ...typed }) : undefined];
+    url = new URL(next, url).href;
+    body = action ? new URLSearchParams({ ...Object.fromEntries(hidden), ...typed }) : undefined;
   }
   throw new Error(`the sign-in does not end: ${url}`);
 }

@@ -33,7 +33,10 @@ export function applied(program: Program): HandedOver {
       const attributes = { ...args, id: `id of ${type}.${name}` };
       const held = type.startsWith("honest_") ? Buffer.from('{"seen":1}').toString("base64") : Buffer.from(`of ${name}`).toString("base64");
       return {
-        ...{ mode: "managed", type, name, provider: `provider["${host}/${source}"]` },
+        mode: "managed",
+        type,
+        name,
+        provider: `provider["${host}/${source}"]`,
         instances: [{ schema_version: 0, attributes, private: held, sensitive_attributes: [] }],
       };
     }),

@@ -49,7 +49,8 @@ export async function dropPods(machines: readonly Machine[], pods: string): Prom
 
 /** Packets since then, of all machines: those that were dropped, and those that came wrapped. */
 export async function arrived(machines: readonly Machine[]): Promise<{ readonly dropped: number; readonly wrapped: number }> {
-  let [dropped, wrapped] = [0, 0];
+  let dropped = 0;
+  let wrapped = 0;
   for (const machine of machines)
     for (const line of (await must(on(machine, "iptables -t raw -nvxL PREROUTING"))).stdout.split("\n").slice(2)) {
       const packets = Number(line.trim().split(/\s+/)[0]);

@@ -42,8 +42,17 @@ export function mapTexts(value: unknown, leaf: Leaf): unknown {
 }
 
 const secretNames = [
-  ...["ca_cert", "ca_key", "client_ca_cert", "client_ca_key", "etcd_ca_cert", "etcd_ca_key"],
-  ...["front_proxy_ca_cert", "front_proxy_ca_key", "sa_key", "sa_pub", "token_seed"],
+  "ca_cert",
+  "ca_key",
+  "client_ca_cert",
+  "client_ca_key",
+  "etcd_ca_cert",
+  "etcd_ca_key",
+  "front_proxy_ca_cert",
+  "front_proxy_ca_key",
+  "sa_key",
+  "sa_pub",
+  "token_seed",
 ] as const;
 type Secrets = Readonly<Record<(typeof secretNames)[number], string>>;
 

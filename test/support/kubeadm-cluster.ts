@@ -12,7 +12,8 @@ import { must } from "./user-project.js";
 const root = resolve(import.meta.dirname, "../..");
 const version = "1.36.3";
 const pins = pinsOf(version);
-const [podCidr, serviceCidr] = ["10.250.0.0/16", "10.251.0.0/20"];
+const podCidr = "10.250.0.0/16";
+const serviceCidr = "10.251.0.0/20";
 
 export interface Terraformed {
   readonly dir: string;
@@ -29,7 +30,9 @@ export function terraformed(dir = mkdtempSync(join(tmpdir(), "hp-adoption-"))): 
   const terraform = (...args: string[]) => run("terraform", [...args, "-no-color"], { cwd: dir, timeoutMs: 1_800_000 });
   const tool = (...args: string[]) => run(process.execPath, [join(root, "dist/cli/honest-paas.js"), ...args], { cwd: dir });
   return {
-    ...{ dir, terraform, tool },
+    dir,
+    terraform,
+    tool,
     async apply(configuration) {
       const required = { terraform: { required_providers: { honest: { source: "honest-paas/honest" } } } };
       // Indented, because Terraform quotes the line of each warning, and another line has a key.
@@ -67,19 +70,27 @@ const kubeadmConfiguration = (address: string): string =>
   [
     { apiVersion: "kubeadm.k8s.io/v1beta4", kind: "InitConfiguration", localAPIEndpoint: { advertiseAddress: address } },
     {
-      ...{ apiVersion: "kubeadm.k8s.io/v1beta4", kind: "ClusterConfiguration", kubernetesVersion: `v${version}` },
+      apiVersion: "kubeadm.k8s.io/v1beta4",
+      kind: "ClusterConfiguration",
+      kubernetesVersion: `v${version}`,
       networking: { podSubnet: podCidr, serviceSubnet: serviceCidr },
       apiServer: { extraArgs: [{ name: "event-ttl", value: "2h" }] },
       etcd: { local: { imageRepository: etcdRepository, imageTag: etcdTag } },
       dns: { imageTag: `v${pins?.coredns}` },
     },
     {
-      ...{ apiVersion: "kubelet.config.k8s.io/v1beta1", kind: "KubeletConfiguration", cgroupDriver: "cgroupfs" },
-      ...{ failCgroupV1: false, failSwapOn: false, featureGates: { KubeletInUserNamespace: true } },
-      ...{ evictionHard: { "nodefs.available": "256Mi" }, imageGCHighThresholdPercent: 100 },
+      apiVersion: "kubelet.config.k8s.io/v1beta1",
+      kind: "KubeletConfiguration",
+      cgroupDriver: "cgroupfs",
+      failCgroupV1: false,
+      failSwapOn: false,
+      featureGates: { KubeletInUserNamespace: true },
+      evictionHard: { "nodefs.available": "256Mi" },
+      imageGCHighThresholdPercent: 100,
     },
     {
-      ...{ apiVersion: "kubeproxy.config.k8s.io/v1alpha1", kind: "KubeProxyConfiguration" },
+      apiVersion: "kubeproxy.config.k8s.io/v1alpha1",
+      kind: "KubeProxyConfiguration",
       conntrack: { maxPerCore: 0, tcpEstablishedTimeout: "0s", tcpCloseWaitTimeout: "0s" },
     },
   ]
@@ -103,8 +114,14 @@ export async function kubeadmCluster(project: Terraformed, cluster: string, pref
   const machine = ([name, address]: readonly [string, string]) => [
     name,
     {
-      ...{ cluster, name, address, network_id: "${honest_local_network.old.id}", depends_on: ["honest_local_images.old"] },
-      ...{ image: `honest-paas/machine:${version}`, instance_type: "2x2048", user_data_base64: btoa("#cloud-config\n{}\n") },
+      cluster,
+      name,
+      address,
+      network_id: "${honest_local_network.old.id}",
+      depends_on: ["honest_local_images.old"],
+      image: `honest-paas/machine:${version}`,
+      instance_type: "2x2048",
+      user_data_base64: btoa("#cloud-config\n{}\n"),
     },
   ];
   await project.apply({
@@ -120,7 +137,8 @@ export async function kubeadmCluster(project: Terraformed, cluster: string, pref
     (await must(run("docker", args, input === undefined ? {} : { input }))).stdout;
   const containerOf = async (name: string) =>
     (await docker(["ps", "-q", "--filter", `network=${networkId}`, "--filter", `name=${name}`])).trim();
-  const [controlPlane, worker] = [await containerOf("old-cp"), await containerOf("old-worker")];
+  const controlPlane = await containerOf("old-cp");
+  const worker = await containerOf("old-worker");
   const on = (container: string) => (command: readonly string[], input?: string) => docker(["exec", "-i", container, ...command], input);
 
   await Promise.all(
@@ -136,8 +154,16 @@ export async function kubeadmCluster(project: Terraformed, cluster: string, pref
     kubeadmConfiguration(addresses["old-cp"]),
   );
   const network = kubeRouter({
-    ...{ cluster, version, podCidr, serviceCidr, clusterDomain: "cluster.local", cni: "kube-router", coredns: "" },
-    ...{ kubeRouter: pins?.kubeRouter ?? "", endpointName: "10.251.0.1", endpointPort: 443 },
+    cluster,
+    version,
+    podCidr,
+    serviceCidr,
+    clusterDomain: "cluster.local",
+    cni: "kube-router",
+    coredns: "",
+    kubeRouter: pins?.kubeRouter ?? "",
+    endpointName: "10.251.0.1",
+    endpointPort: 443,
   });
   const kubectl = ["kubectl", "--kubeconfig=/etc/kubernetes/admin.conf"];
   await on(controlPlane)(
@@ -150,7 +176,10 @@ export async function kubeadmCluster(project: Terraformed, cluster: string, pref
   const pkiFolder = join(project.dir, "pki");
   await docker(["cp", `${controlPlane}:/etc/kubernetes/pki`, pkiFolder]);
   return {
-    ...{ endpoint: `https://${addresses["old-cp"]}:6443`, networkId, pkiFolder, onControlPlane: on(controlPlane) },
+    endpoint: `https://${addresses["old-cp"]}:6443`,
+    networkId,
+    pkiFolder,
+    onControlPlane: on(controlPlane),
     powerOff: async () => void (await docker(["stop", "-t", "1", controlPlane, worker])),
   };
 }

@@ -47,15 +47,23 @@ export async function managedHcloud(started: () => void = () => undefined): Prom
         resource: {
           honest_cluster: {
             this: {
-              ...{ name: "demo", version: "1.36.3", iaas: { hcloud: { public_endpoint: "control_planes" } }, deletion_protection: false },
-              ...{ access: { endpoint: "https://127.0.0.1:1" }, vpc_config: { public_access_cidrs: ["203.0.113.0/24"] } },
+              name: "demo",
+              version: "1.36.3",
+              iaas: { hcloud: { public_endpoint: "control_planes" } },
+              deletion_protection: false,
+              access: { endpoint: "https://127.0.0.1:1" },
+              vpc_config: { public_access_cidrs: ["203.0.113.0/24"] },
               control_plane: { replicas: 1, zones: ["fsn1"], instance_type: "cpx32", image, etcd_volume: { size_gib: 10 } },
               ...cluster,
             },
           },
           honest_node_group: {
             web: {
-              ...{ cluster: "$" + "{honest_cluster.this.handle}", name: "web", instance_types: ["cpx42"], image, zones: ["fsn1"] },
+              cluster: "$" + "{honest_cluster.this.handle}",
+              name: "web",
+              instance_types: ["cpx42"],
+              image,
+              zones: ["fsn1"],
               scaling_config: { desired_size: 1 },
               ...group,
             },
@@ -66,7 +74,10 @@ export async function managedHcloud(started: () => void = () => undefined): Prom
   want();
   await w.init();
   return {
-    ...{ w, world: vendor.world, events, want },
+    w,
+    world: vendor.world,
+    events,
+    want,
     async close() {
       delete process.env.TF_DATA_DIR;
       await w.close();

@@ -45,14 +45,19 @@ export async function startIssuer(
   tokenSeconds = 3600,
   { clients = [], conforming = false }: IssuerOptions = {},
 ): Promise<Issuer> {
-  const [tls, port] = [await selfSigned(address), await freePort(address)];
-  const [url, redirect] = [`https://${address}:${port}`, `http://127.0.0.1:${await freePort("127.0.0.1")}/callback`];
+  const tls = await selfSigned(address);
+  const port = await freePort(address);
+  const url = `https://${address}:${port}`;
+  const redirect = `http://127.0.0.1:${await freePort("127.0.0.1")}/callback`;
   const encodings = { publicKeyEncoding: { format: "jwk" }, privateKeyEncoding: { format: "jwk" } };
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256", ...encodings });
   const provider = new Provider(url, {
     clients: [
       {
-        ...{ client_id: clientId, redirect_uris: [redirect], token_endpoint_auth_method: "none", id_token_signed_response_alg: "ES256" },
+        client_id: clientId,
+        redirect_uris: [redirect],
+        token_endpoint_auth_method: "none",
+        id_token_signed_response_alg: "ES256",
         grant_types: ["authorization_code", "refresh_token", "urn:ietf:params:oauth:grant-type:device_code"],
       },
       ...clients.map((client) => ({ id_token_signed_response_alg: "ES256" as const, ...client })),
@@ -67,7 +72,9 @@ export async function startIssuer(
   });
   const server = createServer(tls, provider.callback());
   const issuer: Issuer = {
-    ...{ url, ca: tls.cert, redirect },
+    url,
+    ca: tls.cert,
+    redirect,
     browse: (page, login) => browse(page, { login, password: "any" }, tls.cert),
     async token(login) {
       const asked = { issuer: url, clientId, clientSecret: undefined, ca: tls.cert, scopes: [], redirect: new URL(redirect) };

@@ -80,15 +80,21 @@ export function fullInput(cloud: CloudName, own: boolean): Json {
       maintenance_window: { days: ["monday"], hour: 2, duration_hours: 3, timezone: "Europe/Berlin" },
     },
     certificates: {
-      ...{ ca_hours: 50_000, lifetime: "900h", renew_before: "100h", ticket_minutes: 60 },
+      ca_hours: 50_000,
+      lifetime: "900h",
+      renew_before: "100h",
+      ticket_minutes: 60,
       rotation: { number: 2, state: own ? "retire" : "create" },
       service_account_rotation: { number: 1, state: "retire", retire_after: "2h" },
     },
     backup: {
-      ...{ schedule: "2h", keep: 4, drill_every: "off" },
+      schedule: "2h",
+      keep: 4,
+      drill_every: "off",
       target: {
         s3: { endpoint: "https://s3.example.com", bucket: "prod-backups", prefix: "etcd/", region: "one", ca, ...credentials },
-        ...{ passphrase: "a passphrase for tests", keep: 9 },
+        passphrase: "a passphrase for tests",
+        keep: 9,
       },
     },
     restore: { number: 1, sha256: "ab".repeat(32), url: "https://s3.example.com/b/etcd", not_after: "2030-01-01T00:00:00Z" },
@@ -106,7 +112,10 @@ export function fullInput(cloud: CloudName, own: boolean): Json {
     on_destroy: { volumes: "delete" },
     node_groups: {
       web: {
-        ...{ ...web, ...machines, version: "1.36.3", labels: { tier: "web", empty: "" } },
+        ...web,
+        ...machines,
+        version: "1.36.3",
+        labels: { tier: "web", empty: "" },
         scaling_config: { desired_size: 2, min_size: 1, max_size: 5 },
         taint: [
           { key: "dedicated", value: "web", effect: "NO_SCHEDULE" },

@@ -235,8 +235,14 @@ export class RollModel {
       const wanted = takes ? this.wanted : (current ?? this.wanted);
       const stays = !takes && !gone && !replace.includes(name);
       const task = {
-        ...{ name, wanted, plannedVmId: stays ? recorded.vmId : null, gen: recorded.gen, leaves: false, passedAt: -1 },
-        ...{ markless: recorded.tainted, lost: lost.includes(name) },
+        name,
+        wanted,
+        plannedVmId: stays ? recorded.vmId : null,
+        gen: recorded.gen,
+        leaves: false,
+        passedAt: -1,
+        markless: recorded.tainted,
+        lost: lost.includes(name),
       };
       const tainted = recorded.tainted;
       // Terraform plans a tainted honest_node as if it had no past, so the mark is lost with it

@@ -79,7 +79,8 @@ export function turnsIn(node: string, lines: readonly string[]): readonly Turn[]
     if (line.includes("]: Healing: ") && !alone) from ??= at;
     if (line.includes("]: Healed: ")) {
       if (from !== null) turns.push({ node, from, to: at });
-      [from, alone] = [null, false];
+      from = null;
+      alone = false;
     }
   }
   return turns;

@@ -26,7 +26,8 @@ const minor = (text: string): number => parsed(text).minor;
 export function skewProblems(sight: Sight): readonly string[] {
   const servers = Object.values(sight.apiServers).map(minor);
   if (servers.length === 0) return [];
-  const [oldest, newest] = [Math.min(...servers), Math.max(...servers)];
+  const oldest = Math.min(...servers);
+  const newest = Math.max(...servers);
   const problems = newest - oldest > 1 ? [`API servers are ${newest - oldest} minors apart: ${JSON.stringify(sight.apiServers)}`] : [];
   const judge = (what: string, running: Readonly<Record<string, string>>): void => {
     for (const [node, text] of Object.entries(running)) {

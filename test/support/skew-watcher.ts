@@ -75,7 +75,10 @@ export function watchSkew(access: Access, addresses: Readonly<Record<string, str
   );
   const problems = new Map<string, string>();
   const moves: string[] = [];
-  let [looks, mixed, longestBlind, going] = [0, 0, 0, true];
+  let looks = 0;
+  let mixed = 0;
+  let longestBlind = 0;
+  let going = true;
   let last: Sight | null = null;
   let seenAt = Date.now();
   const note = (sight: Sight): void => {

@@ -121,7 +121,11 @@ function checksOfInterfaces({ source, resources }: CloudSchema): CloudSchema {
 
 export const standInEc2 = (cloud: CloudName & ("aws" | "k2"), seen?: VendorRules["seen"]): StandIn =>
   standInVendor(checksOfInterfaces(cloudSchema(cloud)), {
-    ...{ replace: ec2Replace, replacedBy, unique, plan, back },
+    replace: ec2Replace,
+    replacedBy,
+    unique,
+    plan,
+    back,
     ...(cloud === "k2" ? { refuse: k2Refuses } : {}),
     named: ["aws_placement_group", "aws_iam_role", "aws_iam_instance_profile"],
     ...(seen ? { seen } : {}),

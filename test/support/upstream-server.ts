@@ -21,7 +21,10 @@ const registries = [
 
 /** Every name that must resolve to the server, redirect targets included. */
 export const upstreamHosts: readonly string[] = [
-  ...["dl.k8s.io", "github.com", githubAssets, dockerAuth],
+  "dl.k8s.io",
+  "github.com",
+  githubAssets,
+  dockerAuth,
   ...registries.flatMap(({ host, blobHost }) => [host, blobHost]),
 ];
 

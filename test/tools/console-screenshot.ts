@@ -12,7 +12,8 @@ import { builtCli, serve } from "../support/service/served.js";
 const folder = mkdtempSync(join(tmpdir(), "hp-screenshot-"));
 // PostgreSQL may run as another user.
 chmodSync(folder, 0o711);
-const [file, data] = [join(folder, "projects.json"), ["--data-dir", join(folder, "data")]];
+const file = join(folder, "projects.json");
+const data = ["--data-dir", join(folder, "data")];
 const browser = await launchChromium();
 const service = await serve(data);
 try {

@@ -17,7 +17,8 @@ try {
     .insertInto("access_keys")
     .values({ id: keptKey.id, principal_id: String(admin?.id), secret, expires_at: null })
     .execute();
-  const [api, runner] = [await lab.start("--role", "api"), await lab.start("--role", "runner")];
+  const api = await lab.start("--role", "api");
+  const runner = await lab.start("--role", "runner");
   const eks = eksClient(api.url, keptKey);
   await eks.cluster("kept", { tags: { team: "web" } });
   await eks.group("kept", "workers");

@@ -69,7 +69,9 @@ describe.each(["workers", "groups"] as const)("four times the %s", (dimension) =
         return evaluateWhole(specOf({ ...input, node_groups }, "c0")).resources;
       };
       return async () => {
-        const [writer, outside, signal] = [new InventoryWriter({}), () => undefined, new AbortController().signal];
+        const writer = new InventoryWriter({});
+        const outside = () => undefined;
+        const signal = new AbortController().signal;
         const created = await reconcile({ resources: resourcesWith({}), writer, vendorsOf, outside, signal, tracksCluster, log: outside });
         expect(created.diagnostics).toEqual([]);
         await refreshAll({ writer, vendorOf: vendorsOf(), signal });

@@ -67,7 +67,8 @@ export function gatewayResources(
       : [];
   const { path: _, matcher: __, ...check } = vendor.healthCheck;
   const listeners = gatewayListeners(block).flatMap(({ name: purpose, port, backends }): readonly VendorResource[] => {
-    const [group, name] = [`${block.id}-${purpose}-targets`, fitName(`${block.name}-${purpose}`, nameLength)];
+    const group = `${block.id}-${purpose}-targets`;
+    const name = fitName(`${block.name}-${purpose}`, nameLength);
     const tags = tagsOf(context, name);
     const network = { vpc_id: context.idOf(networkOf(context).id) };
     return [

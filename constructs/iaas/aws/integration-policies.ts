@@ -19,7 +19,9 @@ export function integratedCloudController(cluster: string, region: string): Poli
     MakeBalancers: (statement) => [
       { ...statement, Action: statement.Action.filter((action) => action !== addTags) },
       {
-        ...{ ...statement, Sid: "TagNewBalancers", Action: [addTags] },
+        ...statement,
+        Sid: "TagNewBalancers",
+        Action: [addTags],
         Condition: {
           StringEquals: {
             [`aws:RequestTag/${clusterTag(cluster)}`]: "owned",

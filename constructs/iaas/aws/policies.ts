@@ -133,7 +133,9 @@ export function diskDriver(cluster: string, region: string): Policy {
   const tag = clusterTag(cluster);
   const asked = { StringEquals: { [`aws:RequestTag/${driverTag}`]: "true", [`aws:RequestTag/${tag}`]: owned } };
   const ours = { StringEquals: { [`aws:ResourceTag/${driverTag}`]: "true", [`aws:ResourceTag/${tag}`]: owned } };
-  const [volumes, snapshots, instances] = [arn("volume/*"), arn("snapshot/*", ""), arn("instance/*")];
+  const volumes = arn("volume/*");
+  const snapshots = arn("snapshot/*", "");
+  const instances = arn("instance/*");
   return {
     Version: "2012-10-17",
     Statement: [

@@ -9,7 +9,10 @@ const elasticTag = "honest-paas.dev/elastic";
 type Statement = Policy["Statement"][number];
 
 const allow = (Sid: string, Action: readonly string[], Resource: Statement["Resource"], Condition?: Statement["Condition"]): Statement => ({
-  ...{ Sid, Effect: "Allow", Action, Resource },
+  Sid,
+  Effect: "Allow",
+  Action,
+  Resource,
   ...(Condition ? { Condition } : {}),
 });
 

@@ -15,7 +15,8 @@ const keyOf = (url: string): string =>
   hasReference(url) ? computed`replace(${url}, ${`/${beforeKey.source}/`}, "")` : url.replace(beforeKey, "");
 
 export function issuerResources(context: Context): readonly VendorResource[] {
-  const [url, bucket] = [issuerUrlOf(context.spec), context.spec.workload_identity?.bucket ?? null];
+  const url = issuerUrlOf(context.spec);
+  const bucket = context.spec.workload_identity?.bucket ?? null;
   if (url === null || bucket === null) return [];
   const object = (document: keyof typeof issuerPaths, attribute: string): VendorResource => ({
     type: "aws_s3_object",

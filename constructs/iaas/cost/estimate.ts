@@ -58,7 +58,8 @@ function groupSum(spec: ClusterSpec, group: NodeGroupSpec, pricing: Pricing): Su
 
 /** The estimate for one node group. null if the spec has no `pricing` or no such group. */
 export function estimateNodeGroupCost(spec: ClusterSpec, name: string): MonthlyCost | null {
-  const [pricing, group] = [spec.pricing, Object.hasOwn(spec.node_groups, name) ? spec.node_groups[name] : undefined];
+  const pricing = spec.pricing;
+  const group = Object.hasOwn(spec.node_groups, name) ? spec.node_groups[name] : undefined;
   return pricing && group ? costOf(groupSum(spec, group, pricing), pricing) : null;
 }
 

@@ -38,7 +38,10 @@ const nameservers = (spec: ClusterSpec): readonly Problem[] =>
 
 function firewall({ vpc_config: { firewall, endpoint_private_access } }: ClusterSpec): readonly Problem[] {
   const cannot = (field: string, got: unknown, why: string, fix: string): Problem => ({
-    ...{ code: "cloud.unsupported", path: ["vpc_config", field], got, fix },
+    code: "cloud.unsupported",
+    path: ["vpc_config", field],
+    got,
+    fix,
     message: `the cloud "kubevirt" ${why}`,
   });
   return [

@@ -18,7 +18,8 @@ export const detectionSeconds = check.delay * check.max_retries_down + check.tim
 
 export const mapBalancer: MapBlock<"balancer"> = (block, context) => {
   const { spec } = context;
-  const [listener, pool] = [`${block.id}-listener`, `${block.id}-pool`];
+  const listener = `${block.id}-listener`;
+  const pool = `${block.id}-pool`;
   const tags = labels(spec);
   const provider = settings(spec).load_balancer_provider;
   const balancer: VendorResource = {

@@ -28,16 +28,23 @@ export function gatewayResources(block: BalancerBlock, context: Context, setting
     }),
   });
   const listeners = gatewayListeners(block).flatMap(({ name: purpose, port, backends }): readonly VendorResource[] => {
-    const [id, name] = [`${block.id}-${purpose}`, fitName(`${block.name}-${purpose}`, 63)];
-    const [listener, pool] = [`${id}-listener`, `${id}-pool`];
+    const id = `${block.id}-${purpose}`;
+    const name = fitName(`${block.name}-${purpose}`, 63);
+    const listener = `${id}-listener`;
+    const pool = `${id}-pool`;
     const inside = context.blocks("subnet").map(({ cidr }) => cidr);
     return [
       {
         type: "openstack_lb_listener_v2",
         name: listener,
         args: present({
-          ...{ name, loadbalancer_id: ref(block.id, "id"), protocol: "TCP", protocol_port: port },
-          ...{ allowed_cidrs: inside, ...settings.timeouts, tags },
+          name,
+          loadbalancer_id: ref(block.id, "id"),
+          protocol: "TCP",
+          protocol_port: port,
+          allowed_cidrs: inside,
+          ...settings.timeouts,
+          tags,
         }),
       },
       {

@@ -90,7 +90,8 @@ export function specPartFault(part: Part): Fault | undefined {
 /** What may be intended, but usually is not. */
 export function partRisk(part: Part): Fault | undefined {
   const { content } = part;
-  const [crlf, lost] = [content.indexOf("\r\n"), content.indexOf("\ufffd")];
+  const crlf = content.indexOf("\r\n");
+  const lost = content.indexOf("\ufffd");
   if (crlf >= 0)
     return {
       code: "user_data.line_endings",

@@ -12,7 +12,10 @@ export interface Lexeme {
 
 export function* lexemesOf(source: string): Generator<Lexeme> {
   const { Lexer, CST } = loadYaml();
-  let [offset, depth, inScalar, inBlock] = [0, 0, false, false];
+  let offset = 0;
+  let depth = 0;
+  let inScalar = false;
+  let inBlock = false;
   for (const text of new Lexer().lex(source)) {
     const type: string = inScalar ? (inBlock ? "block" : "plain") : (CST.tokenType(text) ?? "unknown");
     inScalar = type === "scalar";
@@ -58,7 +61,8 @@ const mostWork = 2_000_000;
  * their numbers. undefined if that is too much work.
  */
 export function withIndentedContinuations(given: string): string | undefined {
-  let [source, done] = [given, -1];
+  let source = given;
+  let done = -1;
   for (let work = 0; work < mostWork; work += source.length) {
     const start = firstUnclosed(source);
     const length = start === undefined || start <= done ? undefined : lengthOfValue(source.slice(start));

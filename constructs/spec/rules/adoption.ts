@@ -24,7 +24,9 @@ function underWay(spec: ClusterSpec): readonly Problem[] {
     got === allowed ? [] : [{ code: "adopt.setting", path, message: `must be "${allowed}" to adopt a cluster: ${why}`, got, fix }];
   return [
     ...missing.map((name) => ({
-      ...{ code: "field.missing", path: at(name), message: 'is required with move.from "adopted"' },
+      code: "field.missing",
+      path: at(name),
+      message: 'is required with move.from "adopted"',
       fix: "honest-paas adopt check prints the fields",
     })),
     ...needs(

@@ -8,7 +8,10 @@ type Bucket = Parameters<typeof credentialRules>[0] & { readonly endpoint: strin
 /** `path`: that of the bucket. */
 export function auditBucketProblems(s3: Bucket, path: Problem["path"]): readonly Problem[] {
   const endpoint: Problem = {
-    ...{ code: "audit.endpoint", path: [...path, "endpoint"], message: "is not a valid S3 endpoint URL", got: s3.endpoint },
+    code: "audit.endpoint",
+    path: [...path, "endpoint"],
+    message: "is not a valid S3 endpoint URL",
+    got: s3.endpoint,
     allowed: 'http(s)://host[:port] without a path, such as "https://s3.example.com"',
   };
   return [

@@ -15,7 +15,8 @@ export function componentRules(spec: ClusterSpec): readonly Problem[] {
   if (!pins) return [];
   return Object.entries(chosenVersions(spec)).flatMap(([name, got]): readonly Problem[] => {
     const oldest = name === "etcd" ? pins.etcd.replace(/\d+$/, "0") : oldestComponents[name as keyof typeof oldestComponents];
-    const [wanted, least] = [parseVersion(got), parseVersion(oldest)];
+    const wanted = parseVersion(got);
+    const least = parseVersion(oldest);
     const sameLine = wanted?.major === least?.major && (name !== "etcd" || wanted?.minor === least?.minor);
     if (wanted && least && sameLine && compareVersions(wanted, least) >= 0) return [];
     return [

@@ -38,12 +38,15 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
 export function hostedFlagProblems(flags: Readonly<Record<string, unknown>>, at: Problem["path"]): readonly Problem[] {
   return Object.entries(flags).flatMap(([key, got]): readonly Problem[] => {
     const [component = "", ...rest] = key.split(".");
-    const [flag, path] = [rest.join("."), [...at, key]];
+    const flag = rest.join(".");
+    const path = [...at, key];
     const known = Object.hasOwn(allowed, component) ? allowed[component] : undefined;
     if (!known?.includes(flag))
       return [
         {
-          ...{ code: "hosted.flag", path, message: "is not available in a hosted control plane" },
+          code: "hosted.flag",
+          path,
+          message: "is not available in a hosted control plane",
           allowed: known ? [...known].sort().join(", ") : `flags of ${Object.keys(allowed).join(", ")}`,
           fix: 'remove the flag, or use control_plane.mode = "dedicated"',
         },

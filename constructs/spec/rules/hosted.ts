@@ -72,7 +72,8 @@ function ends({ mode, hosted, move }: ClusterSpec["control_plane"]): readonly Pr
 
 /** The load balancer is in both networks, so it could not tell overlapping addresses apart. One network for both is fine. */
 function networks({ vpc_config: own }: ClusterSpec, { name, gateway }: ShardHandleSpec): readonly Problem[] {
-  const [ours, theirs] = [parseCidr(own.cidr), parseCidr(gateway.cidr)];
+  const ours = parseCidr(own.cidr);
+  const theirs = parseCidr(gateway.cidr);
   const mayBeOne =
     own.network_id !== null && (own.network_id === gateway.network_id || [own.network_id, gateway.network_id].some(hasReference));
   if (mayBeOne || !ours || !theirs || !overlap(ours, theirs)) return [];

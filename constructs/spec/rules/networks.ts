@@ -69,7 +69,8 @@ export function shapeProblem(range: Range): readonly Problem[] {
 export function overlaps(all: readonly Range[]): readonly Problem[] {
   return all.flatMap((range, n) =>
     all.slice(0, n).flatMap((other) => {
-      const [a, b] = [parseCidr(range.text), parseCidr(other.text)];
+      const a = parseCidr(range.text);
+      const b = parseCidr(other.text);
       if (!a || !b || !overlap(a, b)) return [];
       return [
         {

@@ -17,7 +17,9 @@ export function urlProblems(url: string, path: Path): readonly Problem[] {
   if (hasReference(url) || (plainUrl.test(url) && URL.canParse(url))) return [];
   return [
     {
-      ...{ code: "access.url", path, message: "is not a valid HTTPS URL" },
+      code: "access.url",
+      path,
+      message: "is not a valid HTTPS URL",
       // A password or a query may be a secret.
       ...(/[@?]/.test(url) ? {} : { got: url }),
       allowed: "https://host[:port][/path], without credentials, query or fragment",

@@ -34,7 +34,8 @@ export function gatewayProblems({ addresses, cidr }: Gateway, at: Path): readonl
   return [
     ...(cidr === null ? [] : rangeProblem(cidr, [...at, "cidr"])),
     ...addresses.flatMap((address, n) => {
-      const [base, path] = [parseAddress(address), [...at, "addresses", n]];
+      const base = parseAddress(address);
+      const path = [...at, "addresses", n];
       if (base === null) return [invalid(path, "is not an IPv4 address", address, "an address such as 10.97.0.11")];
       const isInside = range === null || contains(range, { base, prefix: 32, size: 1 });
       return isInside ? [] : [invalid(path, "is outside the management network", address, `an address in ${cidr}`)];

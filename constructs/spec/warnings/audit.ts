@@ -16,7 +16,9 @@ export function auditWarnings({ audit, enabled_cluster_log_types: types, control
   if (holdsReference([audit.max_size_mib, audit.keep, diskGib]) || mib <= (diskGib * 1024) / 4) return [];
   return [
     {
-      ...{ code: "audit.size", path: ["audit", "keep"], got: audit.keep },
+      code: "audit.size",
+      path: ["audit", "keep"],
+      got: audit.keep,
       message: `lets the audit log grow to ${mib} MiB, more than a quarter of a root disk of ${diskGib} GiB`,
       fix: "lower audit.keep or audit.max_size_mib, or raise control_plane.disk_size",
     },

@@ -18,7 +18,8 @@ export function rangeWarnings(spec: ClusterSpec): readonly Problem[] {
 }
 
 function isIn(range: string, address: string): boolean {
-  const [whole, part] = [parseCidr(range), parseCidr(address.includes("/") ? address : `${address}/32`)];
+  const whole = parseCidr(range);
+  const part = parseCidr(address.includes("/") ? address : `${address}/32`);
   return whole !== null && part !== null && contains(whole, part);
 }
 

@@ -40,7 +40,8 @@ function terminalDisplay(out: Io["out"], size: () => Size): Display {
 
 /** The cursor cannot return to a line that has wrapped or scrolled away. Keeps the heading and the last lines. */
 function clip(block: readonly string[], { columns, rows }: Size): readonly string[] {
-  const [width, height] = [(columns || defaultSize.columns) - 1, Math.max(3, (rows || defaultSize.rows) - 1)];
+  const width = (columns || defaultSize.columns) - 1;
+  const height = Math.max(3, (rows || defaultSize.rows) - 1);
   const lines = block.flatMap((line) => line.split("\n"));
   const hidden = lines.length - height + 1;
   const shown = lines.length <= height ? lines : [...lines.slice(0, 1), `      (${hidden} more lines)`, ...lines.slice(1 + hidden)];

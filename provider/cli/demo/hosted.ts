@@ -23,7 +23,8 @@ const shard = "demo";
 export const managementKubeconfig = ({ kubeconfig }: Layout): string => `${kubeconfig}.management`;
 
 export function showHosted(stages: Stages, layout: Layout, io: Io): Promise<void> {
-  const [management, namespace] = [managementName(layout.name), hostedNamespace(shard, layout.name)];
+  const management = managementName(layout.name);
+  const namespace = hostedNamespace(shard, layout.name);
   return stages.run("hosted", async () => {
     const client = await openCluster(layout.stack, management, io.env);
     const pods = must(await client.list("v1", "Pod", { namespace, signal: io.signal }).finally(() => client.close()));

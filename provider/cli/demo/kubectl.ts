@@ -26,7 +26,8 @@ export interface KubectlOptions {
 async function downloadKubectl(options: KubectlOptions, platform: NodeJS.Platform): Promise<string> {
   const { components, root, note, signal, releases = "https://dl.k8s.io" } = options;
   const path = `v${components.kubernetes}/bin/${platform}/${hostArchitecture()}/kubectl`;
-  const [url, target] = [`${releases}/${path}`, join(root, "kubectl", path)];
+  const url = `${releases}/${path}`;
+  const target = join(root, "kubectl", path);
   await mkdir(root, { recursive: true });
   const waiting = (): void => note("waiting for another process that downloads kubectl");
   await withLock(join(root, "kubectl.lock"), waiting, signal, async () => {

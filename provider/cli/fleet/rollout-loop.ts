@@ -98,7 +98,8 @@ class Run {
       32,
       (one) => this.probeOnce(one),
     );
-    let [probeAt, announced] = [clock.now() + probeMs, ""];
+    let probeAt = clock.now() + probeMs;
+    let announced = "";
     while (!signal.aborted) {
       this.wake = new AbortController();
       if (clock.now() >= probeAt) {
@@ -140,7 +141,10 @@ class Run {
   private observed({ target, state, updatedAt, notBefore, probes, failedProbes }: Progress, now: number): RolloutCluster {
     const window = () => (now < notBefore ? { open: false, opens: notBefore } : target.window(now));
     return {
-      ...{ name: target.name, shard: target.shard, canary: target.canary === true, state },
+      name: target.name,
+      shard: target.shard,
+      canary: target.canary === true,
+      state,
       ...(updatedAt !== undefined && { updatedAt }),
       ...(state === "pending" && { window: window() }),
       ...(probes > 0 && { availability: { now: 1 - failedProbes / probes } }),
@@ -157,7 +161,8 @@ class Run {
   /** For a verdict without a soak: an API that is not ready in three tries is down. */
   private async probeOnce(one: Progress): Promise<void> {
     if (await this.isReady(one)) return;
-    [one.probes, one.failedProbes] = [1, 1];
+    one.probes = 1;
+    one.failedProbes = 1;
   }
 
   private async isReady({ target }: Progress): Promise<boolean> {

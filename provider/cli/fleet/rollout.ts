@@ -55,7 +55,9 @@ function stacksOf({ clusters }: Fleet, flags: FlagValues): readonly FleetStack[]
 }
 
 async function run(flags: FlagValues, io: Io): Promise<number> {
-  const [json, yes, dryRun] = [has(flags, "json"), has(flags, "yes"), has(flags, "dry-run")];
+  const json = has(flags, "json");
+  const yes = has(flags, "yes");
+  const dryRun = has(flags, "dry-run");
   if (json && !yes && !dryRun)
     throw new UserError("--json cannot prompt for confirmation. Add --yes, or omit --json to confirm interactively.");
   if (io.env.TF_DATA_DIR?.startsWith("/"))

@@ -27,7 +27,13 @@ function statusOf(survey: ShardSurvey): ShardStatus {
   const room = roomOf(survey, { size: "small", replicas: 3, zones: [] });
   const short = survey.claims.filter(({ serving, replicas, moving }) => serving < replicas && !moving);
   return {
-    ...{ name, state, platform_version: kit_version, versions, capacity, room: room.clusters, limited_by: room.limit },
+    name,
+    state,
+    platform_version: kit_version,
+    versions,
+    capacity,
+    room: room.clusters,
+    limited_by: room.limit,
     clusters: survey.claims
       .map(({ cluster, account, version, size, replicas, serving, moving }) => ({
         cluster,
@@ -56,8 +62,13 @@ function versionsRunning({ clusters }: ShardStatus): string {
 
 function statusLines(shards: readonly ShardStatus[], all: boolean): readonly string[] {
   const overview = shards.map((shard) => [
-    ...[shard.name, shard.state, shard.platform_version, `${shard.clusters.length}/${shard.capacity}`],
-    ...[`${shard.room} (${shard.limited_by})`, shard.versions.join(", ") || "any", versionsRunning(shard)],
+    shard.name,
+    shard.state,
+    shard.platform_version,
+    `${shard.clusters.length}/${shard.capacity}`,
+    `${shard.room} (${shard.limited_by})`,
+    shard.versions.join(", ") || "any",
+    versionsRunning(shard),
   ]);
   const clusters = shards.flatMap(({ name, state, clusters }) =>
     clusters.flatMap(({ cluster, version, size, serving, replicas, moving, account }) => {

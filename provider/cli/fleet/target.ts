@@ -51,7 +51,10 @@ async function update(stack: FleetStack, io: Io, allowDestroy: boolean): Promise
       emit: (event) => {
         if (event.event === "result") last.result = event;
       },
-      ...{ ask: async () => undefined, signal: io.signal, pauseMs, clock: systemClock },
+      ask: async () => undefined,
+      signal: io.signal,
+      pauseMs,
+      clock: systemClock,
     }),
   );
   const { planned, result } = last;

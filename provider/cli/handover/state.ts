@@ -25,7 +25,8 @@ export const handoverState: Command = {
     { name: "out", value: "FILE", help: "New file for the state." },
   ],
   async run(flags, io) {
-    const [bundleFile, out] = [needed(flags, "bundle"), needed(flags, "out")];
+    const bundleFile = needed(flags, "bundle");
+    const out = needed(flags, "out");
     const { readBundle, writeNew } = await import("../../managed/handover/file.js");
     const { folder, state } = await stateFrom(flags, io);
     const { json, path } = stackAt(folder);
@@ -33,7 +34,11 @@ export const handoverState: Command = {
     if (!program) throw new UserError(["No terraform found.", ...rejected, installHint].join(" "));
     const bundle = await readBundle(resolve(io.cwd, bundleFile), passphraseFrom(io.env));
     const made = toState(bundle, {
-      ...{ stack: json, where: path, state, lineage: randomUUID(), terraformVersion: program.version },
+      stack: json,
+      where: path,
+      state,
+      lineage: randomUUID(),
+      terraformVersion: program.version,
       registry: program.name === "tofu" ? "registry.opentofu.org" : "registry.terraform.io",
     });
     writeNew(resolve(io.cwd, out), `${JSON.stringify(made.state, null, 2)}\n`);

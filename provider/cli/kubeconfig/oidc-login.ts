@@ -37,7 +37,8 @@ function scopeOf(config: oidc.Configuration, { scopes }: Login): string {
 type Answer = oidc.TokenEndpointResponse & oidc.TokenEndpointResponseHelpers;
 
 function tokensOf(answer: Answer, refreshToken?: string): Tokens | undefined {
-  const [idToken, expires] = [answer.id_token, answer.claims()?.exp];
+  const idToken = answer.id_token;
+  const expires = answer.claims()?.exp;
   return idToken && expires ? { idToken, expires: expires * 1000, refreshToken: answer.refresh_token ?? refreshToken } : undefined;
 }
 
@@ -65,10 +66,16 @@ async function awaitRedirect(redirect: URL, state: string, listening: () => void
 }
 
 async function inBrowser(config: oidc.Configuration, scope: string, redirect: URL, person: Person): Promise<Answer> {
-  const [verifier, state, nonce] = [oidc.randomPKCECodeVerifier(), oidc.randomState(), oidc.randomNonce()];
+  const verifier = oidc.randomPKCECodeVerifier();
+  const state = oidc.randomState();
+  const nonce = oidc.randomNonce();
   const { href } = oidc.buildAuthorizationUrl(config, {
-    ...{ redirect_uri: redirect.href, scope, state, nonce },
-    ...{ code_challenge: await oidc.calculatePKCECodeChallenge(verifier), code_challenge_method: "S256" },
+    redirect_uri: redirect.href,
+    scope,
+    state,
+    nonce,
+    code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
+    code_challenge_method: "S256",
     // Without it, a conforming issuer ignores offline_access and sends no refresh token.
     ...(scope.split(" ").includes("offline_access") ? { prompt: "consent" } : {}),
   });

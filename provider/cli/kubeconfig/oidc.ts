@@ -18,7 +18,9 @@ const secretVariable = "HONEST_PAAS_OIDC_CLIENT_SECRET";
 const loginFlags: readonly Flag[] = [
   { name: "oidc-client-id", value: "ID", help: "The client to sign in as. Default: the issuer's first audience." },
   {
-    ...{ name: "oidc-scope", value: "SCOPE", many: true },
+    name: "oidc-scope",
+    value: "SCOPE",
+    many: true,
     help: "A scope to request besides openid; may be repeated. Default: offline_access, profile, email and groups, if the issuer offers them.",
   },
   { name: "oidc-redirect", value: "URL", help: `The client's redirect URI, on this computer. Default ${defaultRedirect}.` },
@@ -98,13 +100,19 @@ export const oidcCredential: Command = {
     const [issuer, clientId, ca] = ["issuer", "oidc-client-id", "ca-data"].map((name) => first(flags, name));
     if (!issuer || !clientId) throw new UserError("--issuer and --oidc-client-id are required. Run honest-paas kubeconfig --oidc again.");
     const login = {
-      ...{ issuer, clientId, clientSecret: io.env[secretVariable]?.trim() || undefined },
-      ...{ ca: ca && Buffer.from(ca, "base64").toString(), scopes: flags["oidc-scope"] ?? [], redirect: redirectOf(flags) },
+      issuer,
+      clientId,
+      clientSecret: io.env[secretVariable]?.trim() || undefined,
+      ca: ca && Buffer.from(ca, "base64").toString(),
+      scopes: flags["oidc-scope"] ?? [],
+      redirect: redirectOf(flags),
     };
     const { say, signal } = io;
     const { cachedTokens } = await import("../../cluster/access/oidc-cache.js");
     const { idToken, expires } = await cachedTokens(io.env, {
-      ...{ key: keyOf({}, io) === undefined ? null : [issuer, clientId, login.scopes], say, signal },
+      key: keyOf({}, io) === undefined ? null : [issuer, clientId, login.scopes],
+      say,
+      signal,
       async obtain(refreshToken) {
         const { signIn } = await import("./oidc-login.js");
         return signIn(login, refreshToken, { say, signal, openBrowser: (url) => openBrowser(url, io) });

@@ -63,9 +63,11 @@ export const login: Command = {
     { name: "credential-process", help: "Print the key for an AWS tool, and sign in only if it has expired. The profile uses this." },
   ],
   async run(flags, io) {
-    const [target, forAws] = [targetOf(flags), has(flags, "credential-process")];
+    const target = targetOf(flags);
+    const forAws = has(flags, "credential-process");
     if (forAws && io.terminal) throw new UserError("Refusing to print a key to a terminal. Run it without --credential-process.");
-    const [folder, name] = [privateFolder(io), `login-${createHash("sha256").update(JSON.stringify(target)).digest("hex")}`];
+    const folder = privateFolder(io);
+    const name = `login-${createHash("sha256").update(JSON.stringify(target)).digest("hex")}`;
     const cached = (): LoginKey | undefined => (forAws ? validKey(folder, name) : undefined);
     const renew = async (): Promise<LoginKey> => {
       const { signIn } = await import("./sign-in.js");

@@ -73,7 +73,8 @@ async function awaitBrowser(state: string, listening: (port: number) => void, si
 export const signIn = (target: Target, person: Person): Promise<LoginKey> =>
   withTimeLimit(patienceMs, person.signal, async (limit) => {
     const { origin, organization, project } = target;
-    const [state, verifier] = [randomBytes(32).toString("base64url"), randomBytes(32).toString("base64url")];
+    const state = randomBytes(32).toString("base64url");
+    const verifier = randomBytes(32).toString("base64url");
     const challenge = createHash("sha256").update(verifier).digest("base64url");
     try {
       const path = [organization, await issuerOf(target, limit)].map(encodeURIComponent).join("/");

@@ -36,10 +36,18 @@ function rolloutText({ id, version, status, message, waves, problems }: Awaited<
 }
 
 async function status({ db }: Store, flags: FlagValues, io: Io): Promise<void> {
-  const [shards, rollouts, issues] = [await shardViews(db), await rolloutViews(db), await troubledClusters(db)];
+  const shards = await shardViews(db);
+  const rollouts = await rolloutViews(db);
+  const issues = await troubledClusters(db);
   if (has(flags, "json")) return io.out(`${JSON.stringify({ shards, rollouts, issues }, null, 2)}\n`);
   const rows = shards.map((one) => [
-    ...[one.name, one.release ?? "-", one.runners, `${one.clusters}/${one.capacity}`, one.pending, one.unhealthy, one.drifted],
+    one.name,
+    one.release ?? "-",
+    one.runners,
+    `${one.clusters}/${one.capacity}`,
+    one.pending,
+    one.unhealthy,
+    one.drifted,
     Object.entries(one.versions)
       .map(([version, count]) => `${version} (${count})`)
       .join(", "),
@@ -84,7 +92,8 @@ async function clusterAt(db: Database, path: string): Promise<string> {
 const leave =
   (operation: "ExportCluster" | "DetachCluster") =>
   async ({ db, vault }: Store, flags: FlagValues, io: Io): Promise<void> => {
-    const [path, folder] = [required(flags, "cluster"), resolve(io.cwd, required(flags, "out"))];
+    const path = required(flags, "cluster");
+    const folder = resolve(io.cwd, required(flags, "out"));
     if (existsSync(folder) && readdirSync(folder).length > 0)
       throw new UserError(`--out is ${folder}, which is not empty. Choose a new folder.`);
     const id = await clusterAt(db, path);
@@ -126,7 +135,8 @@ export const fleetActions = {
   resumeRollout: steer("resume"),
   cancelRollout: steer("cancel"),
   async acceptRelease({ db }, flags, io) {
-    const [name, release] = [required(flags, "name"), required(flags, "release")];
+    const name = required(flags, "name");
+    const release = required(flags, "release");
     await acceptRelease(db, actor, name, release);
     io.say(`Shard ${name} belongs to release ${release}.`);
   },

@@ -82,7 +82,8 @@ async function numberFrom(flags: FlagValues, io: Io, state: State | null): Promi
 }
 
 async function fromFile(flags: FlagValues, io: Io): Promise<Snapshot> {
-  const [file, url] = [first(flags, "file"), first(flags, "url")];
+  const file = first(flags, "file");
+  const url = first(flags, "url");
   if (file === undefined || url === undefined)
     throw new UserError("No snapshot specified. Pass --file FILE and --url URL, or --id ID for a snapshot at the target.");
   if (!/^https?:\/\/[^\s/]+\/\S+$/.test(url)) throw new UserError(`--url is "${url}". Allowed: the http or https URL of the file.`);

@@ -54,13 +54,16 @@ function certificatesIn(file: string, { cwd }: Io): string {
 
 /** Undefined if neither the flags nor the state specify a target. */
 export function targetFrom(flags: FlagValues, io: Io, source: ClusterSource): BackupTarget | undefined {
-  const [caFile, endpoint, bucket] = [first(flags, "ca"), first(flags, "endpoint"), first(flags, "bucket")];
+  const caFile = first(flags, "ca");
+  const endpoint = first(flags, "endpoint");
+  const bucket = first(flags, "bucket");
   const ca = caFile === undefined ? null : certificatesIn(caFile, io);
   if (endpoint === undefined && bucket === undefined) return targetInState(source, io.env, ca);
   if (endpoint === undefined || bucket === undefined) throw new UserError("--endpoint and --bucket must be used together.");
   if (!URL.canParse(endpoint) || !/^https?:$/.test(new URL(endpoint).protocol))
     throw new UserError(`--endpoint is "${endpoint}". Allowed: an http or https URL, such as https://s3.example.com.`);
-  const [prefix, region] = [first(flags, "prefix") ?? "", first(flags, "region") ?? defaultRegion];
+  const prefix = first(flags, "prefix") ?? "";
+  const region = first(flags, "region") ?? defaultRegion;
   return explicitTarget({ endpoint: new URL(endpoint), bucket, prefix, region, cluster: source.cluster, ca }, io.env);
 }
 

@@ -28,7 +28,8 @@ function foldersOf(flags: FlagValues, io: Io): readonly string[] {
 }
 
 async function usageOf(shard: StoredShard, month: Period, flags: FlagValues, { signal }: Io): Promise<ShardUsage> {
-  const [target, onlyTarget] = [targetIn(shard.attributes) ?? undefined, has(flags, "from-target")];
+  const target = targetIn(shard.attributes) ?? undefined;
+  const onlyTarget = has(flags, "from-target");
   if (onlyTarget && !target) throw new UserError(`--from-target needs a backup_target, and shard "${shard.name}" has none.`);
   // The cluster has this month and the previous one, so the bucket need not be reachable for those.
   const isArchived = month.end < monthOf(Date.now()).start;

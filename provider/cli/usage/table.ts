@@ -57,7 +57,8 @@ export function usageLines(shards: readonly ShardUsage[], month: Period, priced:
   const body = [...rows.values()]
     .sort((a, b) => (`${a.account} ${a.cluster}` < `${b.account} ${b.cluster}` ? -1 : 1))
     .map(({ cluster, account, hours, credit, cost }) => [
-      ...[printable(account), cluster],
+      printable(account),
+      cluster,
       ...measures.map(([, field, perUnit]) =>
         shown(
           quantityOf(
@@ -66,7 +67,8 @@ export function usageLines(shards: readonly ShardUsage[], month: Period, priced:
           ),
         ),
       ),
-      ...[moneyText(credit), moneyText(cost)],
+      moneyText(credit),
+      moneyText(cost),
     ]);
   const lines = table(["ACCOUNT", "CLUSTER", ...measures.map(([title]) => title), "CAP CREDIT", "COST"], body);
   return priced ? [...lines, "", `Total: ${moneyText(total)}`] : lines;

@@ -34,7 +34,11 @@ const tagOf = ({ tagSet }: Instance, name: string): string => itemsOf(tagSet).fi
 function machineOf(instance: Instance): CloudMachine {
   const [pool = "", revision = ""] = tagOf(instance, poolTag).split("/");
   return {
-    ...{ id: instance.instanceId, name: tagOf(instance, "Name"), pool, revision, instanceType: instance.instanceType },
+    id: instance.instanceId,
+    name: tagOf(instance, "Name"),
+    pool,
+    revision,
+    instanceType: instance.instanceType,
     zone: instance.placement?.availabilityZone ?? "",
     state: states[instance.instanceState?.name ?? ""] ?? "creating",
     address: instance.privateIpAddress || null,

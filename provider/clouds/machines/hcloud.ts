@@ -92,8 +92,12 @@ function stateOf({ status, labels: own }: Server): CloudMachine["state"] {
 }
 
 const machineOf = (server: Server): CloudMachine => ({
-  ...{ id: String(server.id), name: server.name, zone: server.location?.name ?? "", instanceType: server.server_type.name },
-  ...{ pool: server.labels[labels.pool] ?? "", revision: server.labels[labels.revision] ?? "" },
+  id: String(server.id),
+  name: server.name,
+  zone: server.location?.name ?? "",
+  instanceType: server.server_type.name,
+  pool: server.labels[labels.pool] ?? "",
+  revision: server.labels[labels.revision] ?? "",
   state: stateOf(server),
   address: server.private_net?.[0]?.ip ?? null,
   createdAt: Date.parse(server.created),
@@ -117,8 +121,12 @@ function serverRequest({ cluster, clusterUid }: CloudAccess, machine: NewMachine
     ssh_keys: (JSON.parse(template.ssh_keys ?? "[]") as readonly string[]).map(idOrName),
     labels: {
       ...machine.tags,
-      ...{ "honest-paas/cluster": cluster, "honest-paas/role": "worker" },
-      ...{ [labels.elastic]: clusterUid, [labels.pool]: machine.pool, [labels.revision]: machine.revision, [labels.new]: "" },
+      "honest-paas/cluster": cluster,
+      "honest-paas/role": "worker",
+      [labels.elastic]: clusterUid,
+      [labels.pool]: machine.pool,
+      [labels.revision]: machine.revision,
+      [labels.new]: "",
     },
   };
 }

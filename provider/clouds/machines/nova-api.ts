@@ -40,7 +40,8 @@ function errorOf(what: string, response: HttpResponse): CloudError {
 
 async function signIn({ settings, credentials }: CloudAccess, { env }: Host, signal: AbortSignal): Promise<Session> {
   const identity = setting(settings, "identity_url").replace(/(\/v3)?\/*$/, "/v3");
-  const [id, secret] = [setting(credentials, "application_credential_id"), setting(credentials, "application_credential_secret")];
+  const id = setting(credentials, "application_credential_id");
+  const secret = setting(credentials, "application_credential_secret");
   const body = JSON.stringify({ auth: { identity: { methods: ["application_credential"], application_credential: { id, secret } } } });
   const response = await send(`${identity}/auth/tokens`, { method: "POST", headers: json, body, ca: settings.ca, env, signal });
   // Without a code, so that Keystone's 404 for a deleted credential is never taken for a deleted server.

@@ -48,7 +48,11 @@ function machineOf(server: Server): CloudMachine {
   const { id, name = "", metadata = {}, addresses = {} } = server;
   const fixed = Object.values(addresses).flatMap((all) => all.filter((one) => one.version === 4 && one["OS-EXT-IPS:type"] !== "floating"));
   return {
-    ...{ id, name, pool: metadata[keys.pool] ?? "", revision: metadata[keys.revision] ?? "", zone: metadata[keys.zone] ?? "" },
+    id,
+    name,
+    pool: metadata[keys.pool] ?? "",
+    revision: metadata[keys.revision] ?? "",
+    zone: metadata[keys.zone] ?? "",
     instanceType: server.flavor?.original_name ?? "",
     ...stateOf(server),
     address: fixed[0]?.addr ?? null,
@@ -62,7 +66,10 @@ function disksOf({ template, image, rootDiskGib, extraDisks }: NewMachine): obje
   if (!onVolume && extraDisks.length === 0) return { imageRef: image };
   const destination = onVolume ? { destination_type: "volume", volume_size: rootDiskGib } : { destination_type: "local" };
   const extra = extraDisks.map(({ sizeGib, type }) => ({
-    ...{ source_type: "blank", destination_type: "volume", boot_index: -1, volume_size: sizeGib },
+    source_type: "blank",
+    destination_type: "volume",
+    boot_index: -1,
+    volume_size: sizeGib,
     ...(type === null ? {} : { volume_type: type }),
   }));
   const disks = [{ uuid: image, source_type: "image", boot_index: 0, ...destination }, ...extra];
@@ -77,7 +84,11 @@ function serverRequest(access: CloudAccess, machine: NewMachine, flavor: Flavor)
   const groups = listed(template.security_group_ids).map((id) => ({ name: id }));
   return {
     server: {
-      ...{ name: machine.name, flavorRef: flavor.id, availability_zone: zone, user_data: machine.userData, config_drive: true },
+      name: machine.name,
+      flavorRef: flavor.id,
+      availability_zone: zone,
+      user_data: machine.userData,
+      config_drive: true,
       ...disksOf(machine),
       key_name: template.key_pair,
       networks: [{ uuid: setting(template, "network_id") }],

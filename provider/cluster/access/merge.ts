@@ -110,7 +110,8 @@ function mergedBody(added: Kubeconfig, kind: Kind, old: unknown): Mapping {
 }
 
 function putEntry(yaml: ParsedYaml, kind: Kind, name: string, body: Mapping): ParsedYaml {
-  const [list, key] = [listOf(yaml.data, kind), `${kind}s`];
+  const list = listOf(yaml.data, kind);
+  const key = `${kind}s`;
   const index = list.findIndex((item) => nameOf(item) === name);
   if (index >= 0) return updateValue(yaml, [key, index], kind, body);
   const item = { name, [kind]: body };

@@ -45,7 +45,8 @@ function isUsable(folder: string): boolean {
 
 export async function cachedTokens(env: Parameters<typeof cacheFolder>[0], { key, obtain, say, signal }: TokenSource): Promise<Tokens> {
   if (key === null) return obtain(undefined);
-  const [folder, name] = [cacheFolder(env), `oidc-${createHash("sha256").update(JSON.stringify(key)).digest("hex")}`];
+  const folder = cacheFolder(env);
+  const name = `oidc-${createHash("sha256").update(JSON.stringify(key)).digest("hex")}`;
   if (!isUsable(folder)) {
     say(`warning: the sign-in is not remembered: ${folder} must be a directory of your own with mode 0700, and no link.`);
     return obtain(undefined);

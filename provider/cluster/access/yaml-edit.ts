@@ -75,7 +75,8 @@ const blockText = (value: unknown): string => yamlText(value).trimEnd();
 function edited({ text, root }: ParsedYaml, parent: YAMLMap | YAMLSeq, key: string | number, value: unknown): string {
   const items: readonly unknown[] = parent.items;
   const index = items.findIndex((item) => isPair(item) && isScalar(item.key) && item.key.value === key);
-  const [old, last] = [items[index], items.at(-1)];
+  const old = items[index];
+  const last = items.at(-1);
   const neighbour = startOf(old ?? last ?? parent);
   const indent = parent.flow
     ? (/^[ \t]*/.exec(text.slice(lineStart(text, neighbour)))?.[0] ?? "")

@@ -7,7 +7,8 @@ const byIdentity = (objects: readonly KubeObject[]): ReadonlyMap<string, KubeObj
   new Map(objects.map((object) => [identityOf(keyOf(object)), object]));
 
 export function describeChanges(before: readonly KubeObject[], after: readonly KubeObject[]): readonly string[] {
-  const [old, now] = [byIdentity(before), byIdentity(after)];
+  const old = byIdentity(before);
+  const now = byIdentity(after);
   const applied = [...now].flatMap(([identity, object]) => {
     const earlier = old.get(identity);
     if (!earlier) return [`add ${describeKey(keyOf(object))}`];

@@ -47,7 +47,8 @@ const withHealth: readonly string[] = [
 export const hasHealth = ({ apiVersion, kind }: ObjectKey): boolean => withHealth.includes(`${groupOf(apiVersion)}/${kind}`);
 
 function rolloutIssue(object: KubeObject): string | null {
-  const [status, { replicas = 1, paused, updateStrategy }] = [statusOf(object), (object.spec ?? {}) as Spec];
+  const status = statusOf(object);
+  const { replicas = 1, paused, updateStrategy } = (object.spec ?? {}) as Spec;
   const [wanted = 0, updated = 0, available = 0] =
     object.kind === "DaemonSet"
       ? [status.desiredNumberScheduled, status.updatedNumberScheduled, status.numberAvailable]
@@ -65,7 +66,8 @@ export function healthIssue(object: KubeObject): string | null {
   const key = keyOf(object);
   const worded = (issue: string | null): string | null => issue && `${describeKey(key)}: ${issue}`;
   if (!hasHealth(key)) return null;
-  const [failed, available] = [conditionOf(object, "Failed"), conditionOf(object, "Available")];
+  const failed = conditionOf(object, "Failed");
+  const available = conditionOf(object, "Available");
   if (object.kind === "Job") return worded(failed?.status === "True" ? `failed (${failed.reason})` : null);
   if (object.kind === "APIService") return worded(available?.status === "True" ? null : `not available (${available?.reason ?? "new"})`);
   return worded(rolloutIssue(object));

@@ -41,7 +41,9 @@ const renderingLabel = `${prefix}addon-rendering`;
 const partBytes = 700 * 1024;
 
 const stored = (name: string, labels: Readonly<Record<string, string>>, data: Buffer): KubeObject => ({
-  ...{ apiVersion: "v1", kind: "Secret", type: `${prefix}addon` },
+  apiVersion: "v1",
+  kind: "Secret",
+  type: `${prefix}addon`,
   metadata: { name, namespace: systemNamespace, labels },
   data: { data: data.toString("base64") },
 });

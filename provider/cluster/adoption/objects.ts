@@ -62,7 +62,10 @@ function podSpec({ uid, endpoint, namespace, konnectivityPort }: AdoptionInput) 
         resources: { requests: { cpu: "10m", memory: "32Mi" } },
         securityContext: { ...tunnel.securityContext, seLinuxOptions: { type: "spc_t" } },
         volumeMounts: [
-          ...[mount("kubernetes"), mount("kubelet-pki", true), mount("pods"), mount("state")],
+          mount("kubernetes"),
+          mount("kubelet-pki", true),
+          mount("pods"),
+          mount("state"),
           { name: "hosts", mountPath: "/host/etc/hosts" },
           { name: "code", mountPath: "/code", readOnly: true },
         ],
@@ -91,7 +94,10 @@ export function adoptionObjects(input: AdoptionInput, code: Readonly<Record<stri
       rules: [{ apiGroups: [""], resources: ["configmaps"], resourceNames: ["honest-paas-policy"], verbs: ["get"] }],
     },
     {
-      ...{ apiVersion: rbac, kind: "RoleBinding", metadata, roleRef: { apiGroup: rbacGroup, kind: "Role", name } },
+      apiVersion: rbac,
+      kind: "RoleBinding",
+      metadata,
+      roleRef: { apiGroup: rbacGroup, kind: "Role", name },
       subjects: [{ apiGroup: rbacGroup, kind: "Group", name: "system:nodes" }],
     },
     { apiVersion: "v1", kind: "ConfigMap", metadata, data: code },

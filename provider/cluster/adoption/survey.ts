@@ -72,7 +72,10 @@ function staticPod(pod: KubeObject): readonly StaticPod[] {
 }
 
 const surveyedNode = (node: KubeObject): SurveyedNode => ({
-  ...{ name: node.metadata.name, controlPlane: isControlPlane(node), ready: isReady(node), version: versionIn(kubeletVersion(node)) },
+  name: node.metadata.name,
+  controlPlane: isControlPlane(node),
+  ready: isReady(node),
+  version: versionIn(kubeletVersion(node)),
   addresses: list(record(node.status).addresses).flatMap((one) => (record(one).type === "InternalIP" ? String(record(one).address) : [])),
 });
 

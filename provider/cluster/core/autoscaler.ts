@@ -21,7 +21,9 @@ export interface AutoscalerSettings {
 
 const read = ["get", "list", "watch"];
 const rule = (group: string, resources: readonly string[], verbs: readonly string[], resourceNames?: readonly string[]): PolicyRule => ({
-  ...{ apiGroups: [group], resources, verbs },
+  apiGroups: [group],
+  resources,
+  verbs,
   ...(resourceNames ? { resourceNames } : {}),
 });
 

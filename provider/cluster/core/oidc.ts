@@ -20,7 +20,9 @@ const loadLimitMs = 100_000;
 /** An item of `jwt` in an AuthenticationConfiguration. */
 const authenticator = (issuer: Issuer): object => ({
   issuer: {
-    ...{ url: issuer.issuer_url, audiences: [...new Set(issuer.audiences)], audienceMatchPolicy: "MatchAny" },
+    url: issuer.issuer_url,
+    audiences: [...new Set(issuer.audiences)],
+    audienceMatchPolicy: "MatchAny",
     ...(issuer.ca ? { certificateAuthority: canonicalCertificates(issuer.ca) } : {}),
   },
   claimMappings: {
@@ -39,7 +41,9 @@ export function oidcObjects(wanted: readonly Issuer[]): readonly KubeObject[] {
   return [
     // Only its metrics say which file an API server has loaded.
     {
-      ...{ apiVersion: rbac, kind: "ClusterRole", metadata: { name: role, labels: managedLabels } },
+      apiVersion: rbac,
+      kind: "ClusterRole",
+      metadata: { name: role, labels: managedLabels },
       rules: [{ nonResourceURLs: ["/metrics"], verbs: ["get"] }],
     },
     clusterRoleBinding(role, role, { kind: "Group", name: agentGroup }),

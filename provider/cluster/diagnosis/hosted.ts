@@ -13,7 +13,8 @@ import type { Evidence, Finding, HostedEvidence } from "./evidence.js";
 export const readHosted = (state: State, cluster: string, signal: AbortSignal): Promise<readonly HostedEvidence[]> =>
   Promise.all(
     hostedIn(state, cluster).map(async ({ report, access }) => {
-      const [client, call] = [clientOf(access), { signal, timeoutMs: factsLimitMs }];
+      const client = clientOf(access);
+      const call = { signal, timeoutMs: factsLimitMs };
       try {
         const [pods, reports] = await Promise.all([
           client.list("v1", "Pod", { ...call, namespace: report.namespace }),

@@ -25,7 +25,8 @@ export interface ApiServerReport {
 const strings = (value: unknown): readonly string[] => (Array.isArray(value) ? value.flatMap((item) => string(item) ?? []) : []);
 
 function stageOf(value: unknown): KeyStage | null {
-  const [count, state] = [number(record(value).number), rotationStates.find((one) => one === record(value).state)];
+  const count = number(record(value).number);
+  const state = rotationStates.find((one) => one === record(value).state);
   return count === null || state === undefined ? null : { number: count, state };
 }
 
@@ -33,7 +34,8 @@ function stageOf(value: unknown): KeyStage | null {
 export function apiServerReport(node: KubeObject): ApiServerReport | null {
   const report = annotation(node, apiServerAnnotation);
   if (report?.since === undefined) return null;
-  const [oidc, audit] = [record(report.oidc), record(report.audit)];
+  const oidc = record(report.oidc);
+  const audit = record(report.audit);
   return {
     since: moment(report.since),
     encryption: stageOf(report.encryption),

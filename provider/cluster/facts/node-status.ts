@@ -108,7 +108,8 @@ export function certificatesReport(node: KubeObject): CertificatesFacts | null {
 /** The agent's progress in a CA rotation; null if it knows of none. */
 export function trustReport(node: KubeObject): TrustFacts | null {
   const report = annotation(node, trustAnnotation);
-  const [number, state] = [report?.number, string(report?.state)];
+  const number = report?.number;
+  const state = string(report?.state);
   if (typeof number !== "number" || state === null) return null;
   // only an explicit null says that nothing is left to do
   return {

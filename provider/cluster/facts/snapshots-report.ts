@@ -34,18 +34,21 @@ export function snapshotsReport(node: KubeObject): SnapshotsFacts | null {
 type Part = Readonly<Record<string, unknown>>;
 
 function lastOf(last: Part): SnapshotsFacts["last"] {
-  const [name, at] = [string(last.name), time(last.at)];
+  const name = string(last.name);
+  const at = time(last.at);
   if (name === null || at === null) return null;
   return { name, at, size: number(last.size) ?? 0, revision: number(last.revision) ?? 0, keys: number(last.keys) ?? 0 };
 }
 
 function uploadedOf(uploaded: Part): SnapshotsFacts["uploaded"] {
-  const [id, taken] = [string(uploaded.id), time(uploaded.taken)];
+  const id = string(uploaded.id);
+  const taken = time(uploaded.taken);
   return id === null || taken === null ? null : { id, taken };
 }
 
 function drillOf(drill: Part): SnapshotsFacts["drill"] {
-  const [name, at] = [string(drill.name), time(drill.at)];
+  const name = string(drill.name);
+  const at = time(drill.at);
   return name === null || at === null ? null : { name, at, objects: number(drill.objects) ?? 0, seconds: number(drill.seconds) ?? 0 };
 }
 

@@ -88,7 +88,8 @@ export async function surveyShard(client: KubeClient, shard: string, signal: Abo
     list("storage.k8s.io/v1", "CSINode"),
     list("storage.k8s.io/v1", "StorageClass"),
   ]);
-  const [podsOn, membersIn] = [groupBy(pods, nodeOf), groupBy(pods.filter(isMember), ({ metadata }) => metadata.namespace ?? "")];
+  const podsOn = groupBy(pods, nodeOf);
+  const membersIn = groupBy(pods.filter(isMember), ({ metadata }) => metadata.namespace ?? "");
   const limits = attachmentLimits(csiNodes, classes, settings.storage_class);
   // from the claims, so that a cluster counts before its pods exist
   const unscheduled = claims.map(({ namespace, replicas, size }) => {

@@ -34,11 +34,18 @@ function leavesOf({ endpointName, endpointAddresses, certNames, serviceCidr }: P
   const loopback = ["localhost", "127.0.0.1"];
   const api = [...new Set([endpointName, ...endpointAddresses, ...certNames, ...service, serviceAddress(serviceCidr, 1), ...loopback])];
   const client = (name: string, ca: Leaf["ca"], common_name: string, reload: Leaf["reload"]): Leaf => ({
-    ...{ name, ca, common_name, reload },
+    name,
+    ca,
+    common_name,
+    reload,
     usages: ["clientAuth"],
   });
   const server = (name: string, ca: Leaf["ca"], names: readonly string[], reload: Leaf["reload"]): Leaf => ({
-    ...{ name, ca, common_name: name.replace("/", "-"), names, reload },
+    name,
+    ca,
+    common_name: name.replace("/", "-"),
+    names,
+    reload,
     usages: ca === "ca" ? ["serverAuth"] : ["serverAuth", "clientAuth"],
   });
   return [
@@ -60,7 +67,9 @@ function leavesOf({ endpointName, endpointAddresses, certNames, serviceCidr }: P
 
 const kubeconfig = (leaf: string): string =>
   JSON.stringify({
-    ...{ apiVersion: "v1", kind: "Config", "current-context": "member" },
+    apiVersion: "v1",
+    kind: "Config",
+    "current-context": "member",
     clusters: [
       { name: "member", cluster: { server: `https://127.0.0.1:${memberPorts.api}`, "certificate-authority": `${memberPaths.pki}/ca.crt` } },
     ],
@@ -90,7 +99,8 @@ export function memberDocument(input: PodInput, agent: string): object {
     ...Object.fromEntries(authorityNames.map((name) => [`pki/${caFiles[name]}.key`, cas[name].key])),
     "pki/signing.crt": `${cas.ca.trust.split(end)[0]}${end}\n`,
     "pki/client-bundle.crt": `${cas.ca.trust.trimEnd()}\n${cas.client_ca.trust}`,
-    ...{ "pki/sa.key": saKey, "pki/sa.pub": publicKeyOf(saKey) },
+    "pki/sa.key": saKey,
+    "pki/sa.pub": publicKeyOf(saKey),
     [kubeconfigName("kube-controller-manager")]: kubeconfig("controller-manager"),
     [kubeconfigName("kube-scheduler")]: kubeconfig("scheduler"),
     "egress-selector.json": JSON.stringify(egressSelector(memberPaths.pki)),
@@ -98,14 +108,23 @@ export function memberDocument(input: PodInput, agent: string): object {
   };
   return {
     // As in a machine's boot document, for the duties that both run.
-    ...{ schema: 1, generation: bootGeneration, version: input.version, cluster: { name: input.cluster, uid: pki.uid } },
-    ...{ node: { role: "control-plane" }, endpoint: { name: input.endpointName, port: memberPorts.api } },
+    schema: 1,
+    generation: bootGeneration,
+    version: input.version,
+    cluster: { name: input.cluster, uid: pki.uid },
+    node: { role: "control-plane" },
+    endpoint: { name: input.endpointName, port: memberPorts.api },
     network: { pod_cidr: input.podCidr, service_cidr: input.serviceCidr },
     runtime: { etcd: componentImages.etcd.split(":v").at(-1) },
     etcd: { number: input.restore?.number ?? 0, config: etcdConfig(input) },
-    ...{ component_flags: flagValues(input.componentFlags), shutdown_delay_seconds: input.shutdownDelaySeconds, pki: { sa_key: saKey } },
+    component_flags: flagValues(input.componentFlags),
+    shutdown_delay_seconds: input.shutdownDelaySeconds,
+    pki: { sa_key: saKey },
     ...(features ? { api_server: { settings: features.settings, encryption_keys: features.encryption_keys } } : {}),
-    ...{ agent, files, leaves: leavesOf(input), restore_sha256: input.restore?.sha256 ?? null },
+    agent,
+    files,
+    leaves: leavesOf(input),
+    restore_sha256: input.restore?.sha256 ?? null,
     chains: Object.fromEntries(authorityNames.map((name) => [caFiles[name], cas[name].chain])),
     rotation: rotation && { number: rotation.number, state: rotation.state },
   };

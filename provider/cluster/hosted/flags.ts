@@ -17,7 +17,8 @@ const elected = (component: Exclude<Component, "kube-apiserver">): Flags => ({
   ...Object.fromEntries(
     ["", "authentication-", "authorization-"].map((use) => [`${use}kubeconfig`, `${config}/${kubeconfigName(component)}`]),
   ),
-  ...{ "leader-elect": "true", profiling: "false" },
+  "leader-elect": "true",
+  profiling: "false",
 });
 
 const sharedFlags = (input: PodInput): Readonly<Record<Component, Flags>> => ({
@@ -78,7 +79,8 @@ const probed = {
   // The kubelet probes a pod at its address, not on loopback. The namespace's network policy keeps all others out.
   "bind-address": "0.0.0.0",
   // It verifies no certificate. Without one, each component would generate RSA keys while the API server needs the CPU to start.
-  ...{ "tls-cert-file": `${pki}/apiserver.crt`, "tls-private-key-file": `${pki}/apiserver.key` },
+  "tls-cert-file": `${pki}/apiserver.crt`,
+  "tls-private-key-file": `${pki}/apiserver.key`,
 };
 
 const hostedFlags = (input: PodInput): Readonly<Record<Component, Flags>> => ({
@@ -109,8 +111,10 @@ export function commandOf(component: Component, input: PodInput, features: Flags
 }
 
 const tls = (name: string) => ({
-  ...{ "cert-file": `${pki}/etcd/${name}.crt`, "key-file": `${pki}/etcd/${name}.key` },
-  ...{ "client-cert-auth": true, "trusted-ca-file": `${pki}/etcd/ca.crt` },
+  "cert-file": `${pki}/etcd/${name}.crt`,
+  "key-file": `${pki}/etcd/${name}.key`,
+  "client-cert-auth": true,
+  "trusted-ca-file": `${pki}/etcd/ca.crt`,
 });
 
 /** etcd's configuration file, less the member's name and initial cluster, which the agent adds. */
@@ -127,7 +131,8 @@ export const etcdConfig = (input: PodInput): object => ({
   // without names from any address, so a machine's etcd needs no new flag for a migration.
   "peer-transport-security": {
     ...tls("peer"),
-    ...{ "client-cert-file": `${pki}/etcd/peer-client.crt`, "client-key-file": `${pki}/etcd/peer-client.key` },
+    "client-cert-file": `${pki}/etcd/peer-client.crt`,
+    "client-key-file": `${pki}/etcd/peer-client.key`,
     "skip-client-san-verification": true,
   },
 });

@@ -31,7 +31,10 @@ export interface Revision extends Sources {
 const digest = (value: unknown): string => createHash("sha256").update(canonicalJson(value)).digest("hex").slice(0, 12);
 const meta = ({ namespace }: Placement, name: string, labels = {}) => ({ name, namespace, labels: { ...memberSelector, ...labels } });
 const secretOf = (metadata: KubeObject["metadata"], key: string, content: object): KubeObject => ({
-  ...{ apiVersion: "v1", kind: "Secret", metadata, type: "Opaque" },
+  apiVersion: "v1",
+  kind: "Secret",
+  metadata,
+  type: "Opaque",
   data: { [key]: Buffer.from(JSON.stringify(content)).toString("base64") },
 });
 
@@ -58,15 +61,20 @@ export const settingsObject = (input: ControlPlaneInput, letters: readonly Membe
       letters.map((letter) => [memberName(input.cluster, input.shard, letter), memberHost(input.namespace, letter)]),
     ),
     endpoint: { addresses: input.endpointAddresses, port: input.endpointPort },
-    ...{ may_bootstrap: input.mayBootstrap, restore: input.restoreSource, move: input.move, objects: input.agentObjects },
+    may_bootstrap: input.mayBootstrap,
+    restore: input.restoreSource,
+    move: input.move,
+    objects: input.agentObjects,
   });
 
 /** The agent can change neither its code nor its settings, and nothing outside its namespace. */
 function roleRules(): readonly object[] {
   const { settings, requests, reports, bootstrap } = memberObjects;
   const named = (resource: string, resourceNames: readonly string[], verbs: readonly string[]) => ({
-    ...{ apiGroups: [""], resources: [resource] },
-    ...{ resourceNames, verbs },
+    apiGroups: [""],
+    resources: [resource],
+    resourceNames,
+    verbs,
   });
   return [
     named("secrets", [settings], ["get"]),
@@ -87,11 +95,16 @@ export function commonObjects(place: Placement): readonly KubeObject[] {
     { apiVersion: "v1", kind: "ServiceAccount", metadata, automountServiceAccountToken: false },
     { apiVersion: rbac, kind: "Role", metadata, rules: roleRules() },
     {
-      ...{ apiVersion: rbac, kind: "RoleBinding", metadata, roleRef: { apiGroup: rbacGroup, kind: "Role", name } },
+      apiVersion: rbac,
+      kind: "RoleBinding",
+      metadata,
+      roleRef: { apiGroup: rbacGroup, kind: "Role", name },
       subjects: [{ kind: "ServiceAccount", name, namespace: place.namespace }],
     },
     {
-      ...{ apiVersion: "policy/v1", kind: "PodDisruptionBudget", metadata },
+      apiVersion: "policy/v1",
+      kind: "PodDisruptionBudget",
+      metadata,
       // A cluster's admin can make its members unready, and must not be able to block the drain of a management node that way.
       spec: { maxUnavailable: 1, selector: { matchLabels: memberSelector }, unhealthyPodEvictionPolicy: "AlwaysAllow" },
     },
@@ -103,7 +116,9 @@ const selectorOf = (letter: MemberLetter) => ({ ...memberSelector, [hostedLabels
 
 /** With a cluster IP, its name resolves before the pod exists, and its address outlives the pod and an outage of the management API. */
 export const serviceObject = (place: Placement, letter: MemberLetter): KubeObject => ({
-  ...{ apiVersion: "v1", kind: "Service", metadata: meta(place, memberObject(letter)) },
+  apiVersion: "v1",
+  kind: "Service",
+  metadata: meta(place, memberObject(letter)),
   spec: {
     selector: selectorOf(letter),
     // A learner needs its peers before it is Ready.
@@ -121,15 +136,20 @@ export function statefulSetObject(input: ControlPlaneInput, letter: MemberLetter
   const claim = {
     metadata: { name: "etcd" },
     spec: {
-      ...{ accessModes: ["ReadWriteOnce"], resources: { requests: { storage: `${input.volumeGib}Gi` } } },
+      accessModes: ["ReadWriteOnce"],
+      resources: { requests: { storage: `${input.volumeGib}Gi` } },
       ...(input.storageClass === null ? {} : { storageClassName: input.storageClass }),
     },
   };
   const zone = input.zones.length > 0 ? zoneOf(input.zones, memberLetters.indexOf(letter)) : undefined;
   return {
-    ...{ apiVersion: "apps/v1", kind: "StatefulSet", metadata: meta(input, memberObject(letter), selectorOf(letter)) },
+    apiVersion: "apps/v1",
+    kind: "StatefulSet",
+    metadata: meta(input, memberObject(letter), selectorOf(letter)),
     spec: {
-      ...{ replicas: 1, selector: { matchLabels: selectorOf(letter) }, revisionHistoryLimit: 1 },
+      replicas: 1,
+      selector: { matchLabels: selectorOf(letter) },
+      revisionHistoryLimit: 1,
       // The controller would restart a member whatever the state of the others.
       updateStrategy: { type: "OnDelete" },
       template: podTemplate(input, letter, sources, zone),

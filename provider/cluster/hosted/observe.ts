@@ -40,7 +40,8 @@ function unreadyReason(pod: KubeObject | undefined, report: KubeObject | undefin
   if (condition("PodScheduled")?.status === "False") return `its pod is not scheduled: ${lastLine(condition("PodScheduled")?.message)}`;
   const containers = [...items(status.initContainerStatuses), ...items(status.containerStatuses)];
   for (const { name, state, lastState, ready } of containers) {
-    const [waiting, ended] = [record(record(state).waiting), record(record(state).terminated ?? record(lastState).terminated)];
+    const waiting = record(record(state).waiting);
+    const ended = record(record(state).terminated ?? record(lastState).terminated);
     if (ready !== true && ended.reason) return `${name} ended with ${ended.reason}: ${lastLine(ended.message)}`;
     if (waiting.message) return `${name} waits with ${waiting.reason}: ${lastLine(waiting.message)}`;
   }
@@ -64,15 +65,23 @@ export async function readMembers(client: KubeClient, place: Placement, call: Ca
   return ok(
     memberLetters.flatMap((letter) => {
       const isIt = ({ metadata }: KubeObject): boolean => metadata.labels?.[hostedLabels.member] === letter;
-      const [statefulSet, pod, name] = [sets.value.find(isIt), pods.value.find(isIt), memberName(place.cluster, place.shard, letter)];
+      const statefulSet = sets.value.find(isIt);
+      const pod = pods.value.find(isIt);
+      const name = memberName(place.cluster, place.shard, letter);
       if (statefulSet === undefined) return [];
       const template = record(record(statefulSet.spec).template);
       const revisionIn = (of: Readonly<Record<string, unknown>>) => string(record(record(of.metadata).labels)[revisionLabel]);
       const image = items(record((pod ?? template).spec).containers)[0]?.image;
       const report = reports.value.find(({ metadata }) => metadata.name === name);
       return {
-        ...{ letter, name, statefulSet, pod, report, unready: unreadyReason(pod, report) },
-        ...{ revision: revisionIn(pod ?? template), templateRevision: revisionIn(template) },
+        letter,
+        name,
+        statefulSet,
+        pod,
+        report,
+        unready: unreadyReason(pod, report),
+        revision: revisionIn(pod ?? template),
+        templateRevision: revisionIn(template),
         version: /:v([\d.]+)(@|$)/.exec(string(image) ?? "")?.[1] ?? null,
       };
     }),

@@ -42,7 +42,10 @@ const get = (port: number, path: string, scheme = "HTTP") => ({ httpGet: { port,
 const startup = (port: number, path: string) => ({ ...get(port, path), periodSeconds: 1, failureThreshold: 2 ** 31 - 1 });
 const liveness = (probe: object, initialDelaySeconds = 0) => ({
   ...probe,
-  ...{ initialDelaySeconds, periodSeconds: 10, timeoutSeconds: 15, failureThreshold: 8 },
+  initialDelaySeconds,
+  periodSeconds: 10,
+  timeoutSeconds: 15,
+  failureThreshold: 8,
 });
 const mount = (name: string, mountPath: string, readOnly = false) => ({ name, mountPath, ...(readOnly ? { readOnly } : {}) });
 const variables = (values: Readonly<Record<string, string>>) => Object.entries(values).map(([name, value]) => ({ name, value }));
@@ -71,7 +74,8 @@ function container(name: keyof typeof shares, { size }: PodInput, own: Container
     volumeMounts: [mount("config", memberPaths.config, !isAgent), ...(own.volumeMounts ?? [])],
     terminationMessagePolicy: "FallbackToLogsOnError",
     securityContext: {
-      ...{ allowPrivilegeEscalation: false, readOnlyRootFilesystem: true },
+      allowPrivilegeEscalation: false,
+      readOnlyRootFilesystem: true,
       // Upstream's kube-apiserver has this as a file capability, and cannot be executed without it.
       capabilities: { drop: ["ALL"], ...(name === "kube-apiserver" ? { add: ["NET_BIND_SERVICE"] } : {}) },
     },
@@ -79,26 +83,30 @@ function container(name: keyof typeof shares, { size }: PodInput, own: Container
 }
 
 function sidecars(input: PodInput, letter: MemberLetter, revision: string): readonly object[] {
-  const [name, host] = [memberName(input.cluster, input.shard, letter), memberHost(input.namespace, letter)];
+  const name = memberName(input.cluster, input.shard, letter);
+  const host = memberHost(input.namespace, letter);
   const environment = {
     PATH: `/usr/local/bin:/usr/bin:/bin:${memberPaths.etcdImage}/usr/local/bin`,
     // glibc would give each of the agent's threads an arena of its own
-    ...{ MALLOC_ARENA_MAX: "2", PYTHONDONTWRITEBYTECODE: "1", HONEST_NAMESPACE: input.namespace, HONEST_REVISION: revision },
-    ...{ HONEST_NODE: name, HONEST_HOST: host, HONEST_PEER_URL: `https://${host}:${peerPort(input.portSet, letter)}` },
+    MALLOC_ARENA_MAX: "2",
+    PYTHONDONTWRITEBYTECODE: "1",
+    HONEST_NAMESPACE: input.namespace,
+    HONEST_REVISION: revision,
+    HONEST_NODE: name,
+    HONEST_HOST: host,
+    HONEST_PEER_URL: `https://${host}:${peerPort(input.portSet, letter)}`,
   };
   const volume = mount("etcd", memberPaths.volume);
   return [
     container("agent", input, {
       image: componentImages.python,
       command: ["python3", `${memberPaths.code}/member_main.py`],
-      env: [...variables(environment), ...[field("HONEST_POD", "metadata.name"), field("HONEST_POD_UID", "metadata.uid")]],
+      env: [...variables(environment), field("HONEST_POD", "metadata.name"), field("HONEST_POD_UID", "metadata.uid")],
       volumeMounts: [
-        ...[
-          mount("state", memberPaths.state),
-          volume,
-          mount("audit", memberPaths.audit, true),
-          mount("tools", memberPaths.etcdImage, true),
-        ],
+        mount("state", memberPaths.state),
+        volume,
+        mount("audit", memberPaths.audit, true),
+        mount("tools", memberPaths.etcdImage, true),
         ...(["code", "document", "settings", "management"] as const).map((one) => mount(one, memberPaths[one], true)),
       ],
       // The kubelet acts on a hook at once, and on a startup probe up to two seconds late. But a pod cannot be deleted during a hook, so it
@@ -128,7 +136,8 @@ function components(input: PodInput): readonly object[] {
   // Without a startup probe, readiness is reported a second earlier. The delay of the liveness probe takes its place.
   const component = (name: Component, port: number, own: Container = {}): object =>
     container(name, input, {
-      ...{ image: `registry.k8s.io/${name}:v${input.version}`, command: commandOf(name, input) },
+      image: `registry.k8s.io/${name}:v${input.version}`,
+      command: commandOf(name, input),
       livenessProbe: liveness(get(port, name === "kube-apiserver" ? "/livez?exclude=etcd" : "/healthz", "HTTPS"), 240),
       ...own,
     });
@@ -171,16 +180,20 @@ export function podTemplate(input: PodInput, letter: MemberLetter, sources: Sour
   return {
     metadata: { labels: { ...memberSelector, [hostedLabels.member]: letter, [revisionLabel]: sources.revision } },
     spec: {
-      ...{ serviceAccountName: memberObjects.common, automountServiceAccountToken: false, enableServiceLinks: false },
-      ...{
-        nodeSelector: input.nodeSelector,
-        ...(input.priorityClass ? { priorityClassName: input.priorityClass } : {}),
-        ...placement(zone),
-      },
+      serviceAccountName: memberObjects.common,
+      automountServiceAccountToken: false,
+      enableServiceLinks: false,
+      nodeSelector: input.nodeSelector,
+      ...(input.priorityClass ? { priorityClassName: input.priorityClass } : {}),
+      ...placement(zone),
       // the delay, a minute for requests in flight, and time to leave etcd and upload the audit log
       terminationGracePeriodSeconds: input.shutdownDelaySeconds + 110,
       securityContext: {
-        ...{ runAsNonRoot: true, runAsUser: user, runAsGroup: user, fsGroup: user, fsGroupChangePolicy: "OnRootMismatch" },
+        runAsNonRoot: true,
+        runAsUser: user,
+        runAsGroup: user,
+        fsGroup: user,
+        fsGroupChangePolicy: "OnRootMismatch",
         seccompProfile: { type: "RuntimeDefault" },
       },
       initContainers: sidecars(input, letter, sources.revision),

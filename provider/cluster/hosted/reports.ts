@@ -28,11 +28,15 @@ export const memberNodes = (reports: KubeObject | undefined, now: number): reado
       const fresh = isFresh(moment(report.at), now);
       const annotations = Object.entries(record(report.annotations)).filter((one): one is [string, string] => typeof one[1] === "string");
       const ready = {
-        ...{ type: "Ready", status: fresh && report.ready === true ? "True" : "False", lastHeartbeatTime: report.at },
-        ...{ reason: "Member", message: fresh ? (string(report.reason) ?? "") : "its agent is not reporting" },
+        type: "Ready",
+        status: fresh && report.ready === true ? "True" : "False",
+        lastHeartbeatTime: report.at,
+        reason: "Member",
+        message: fresh ? (string(report.reason) ?? "") : "its agent is not reporting",
       };
       return {
-        ...{ apiVersion: "v1", kind: "Node" },
+        apiVersion: "v1",
+        kind: "Node",
         metadata: { name, labels: { [controlPlaneLabel]: "", [memberLabel]: "" }, annotations: Object.fromEntries(annotations) },
         status: { conditions: [ready], nodeInfo: { kubeletVersion: string(report.image)?.split(":").at(-1) } },
       };

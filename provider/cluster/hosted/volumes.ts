@@ -12,7 +12,8 @@ import { inOrder, type Operation, retrying } from "./operation.js";
 export const readClaims = (operation: Operation): Promise<Outcome<readonly KubeObject[]>> =>
   retrying(operation, "reading the volume claims", () =>
     operation.client.list("v1", "PersistentVolumeClaim", {
-      ...{ signal: operation.signal, namespace: operation.input.namespace },
+      signal: operation.signal,
+      namespace: operation.input.namespace,
       labelSelector: ownObjects,
     }),
   );

@@ -52,7 +52,8 @@ export async function rewriteSecrets(client: KubeClient, options: OperationOptio
   const queue = [...listed.value];
   const work = async (): Promise<Outcome<number>> => {
     for (let secret = queue.pop(); secret !== undefined; secret = queue.pop()) {
-      const [key, what] = [{ apiVersion: "v1", kind: "Secret", ...secret }, `rewriting Secret ${secret.namespace}/${secret.name}`];
+      const key = { apiVersion: "v1", kind: "Secret", ...secret };
+      const what = `rewriting Secret ${secret.namespace}/${secret.name}`;
       const written = await retried(what, options, () => client.patch(key, {}, { signal: options.signal }));
       if (written.ok || isNotFound(written.failure)) continue;
       queue.length = 0;

@@ -37,7 +37,8 @@ export function goCache(env: NodeJS.ProcessEnv, platform: NodeJS.Platform = proc
 export async function mirrorNeed(c: Components): Promise<Need> {
   const root = cacheRoot();
   const folder = join(root, "mirror");
-  const [items, contents] = [itemsOf(c, hostArchitecture()), await readContents(folder)];
+  const items = itemsOf(c, hostArchitecture());
+  const contents = await readContents(folder);
   let missing = 0;
   for (const item of items) if ((await stateOf(folder, contents, item, hostArchitecture(), "auto", false)) !== "whole") missing += 1;
   const bytes = Math.ceil((sizes.mirror * missing) / items.length);

@@ -89,7 +89,8 @@ async function prepare(migration: Migration, serial: number, first: boolean, opt
 
 async function send(migration: Migration, state: RequestState, serial: number, options: OperationOptions): Promise<Outcome<unknown>> {
   const { cluster, client, to } = migration;
-  const [request, call] = [requestOf(migration, state, serial), { signal: options.signal }];
+  const request = requestOf(migration, state, serial);
+  const call = { signal: options.signal };
   const sent = await retry("sending the request to the nodes", options, () => sendToNodes(client, request, call));
   if (!sent.ok) return sent;
   for (const place of shardsOf(migration).toReversed()) {
@@ -148,8 +149,14 @@ async function progress(
 }
 
 const verbs: Readonly<Record<string, string>> = {
-  ...{ add: "adds the learner", promote: "promotes", remove: "removes", transfer: "hands leadership to" },
-  ...{ claim: "starts to leave", drain: "drains its API server", leave: "leaves etcd", resume: "starts its API server" },
+  add: "adds the learner",
+  promote: "promotes",
+  remove: "removes",
+  transfer: "hands leadership to",
+  claim: "starts to leave",
+  drain: "drains its API server",
+  leave: "leaves etcd",
+  resume: "starts its API server",
 };
 
 /** What a member is doing, otherwise what the voters wait for, followed by what the members without a vote say. */

@@ -27,7 +27,8 @@ export function poolWait(input: UpdateInput): Wait | null {
   const { name, current: _current, wanted: _wanted, lost: _lost, roster, facts, ...shared } = input;
   const key = JSON.stringify([shared, facts && { ...facts, nodes: null }]);
   const { decisions, wait } = views(facts?.nodes ?? unread)(roster)(key, () => poolView(input));
-  const [wanted, assumed] = [roster[name], decisions.get(name)];
+  const wanted = roster[name];
+  const assumed = decisions.get(name);
   if (wanted === undefined || assumed === undefined) return wait;
   const own = decideUpdate({ ...input, wanted });
   const alike = own.action === assumed.action && (own.action !== "wait" || own.reason === assumed.reason);

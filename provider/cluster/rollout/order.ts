@@ -200,8 +200,10 @@ function progressOf({ role, roster }: UpdateInput, facts: Facts): Progress {
     .filter(({ updated }) => updated.length === 0)
     .sort((a, b) => Number(a.ready) - Number(b.ready) || (a.name < b.name ? -1 : 1));
   const progress = {
-    ...{ unready: new Set(unready), unreadyWait: waitForUnready(unready) },
-    ...{ queue: new Map(outdated.map(({ name }, n) => [name, n])), outdatedAreReady: outdated.every(({ ready }) => ready) },
+    unready: new Set(unready),
+    unreadyWait: waitForUnready(unready),
+    queue: new Map(outdated.map(({ name }, n) => [name, n])),
+    outdatedAreReady: outdated.every(({ ready }) => ready),
   };
   progresses(facts.nodes).set(roster, progress);
   return progress;

@@ -52,14 +52,17 @@ function kindOf(node: NodeFacts | undefined, desired: string | undefined): Kind 
 
 /** `roster` must be compact. `listed` names the Nodes that the summary does not cover. */
 export function summarizePool(facts: Facts, roster: Roster, spec: MachineSpec): { summary: PoolSummary; listed: readonly string[] } {
-  const [machines, desired] = [Object.keys(roster).sort(), desiredRevisions(roster, spec)];
+  const machines = Object.keys(roster).sort();
+  const desired = desiredRevisions(roster, spec);
   const runs: { kind: Kind; ready: boolean; revisions: string[] }[] = [];
   const listed: string[] = [];
   for (const name of inNameOrder(machines)) {
     const names = nodeNamesOf(facts, "worker", name);
     const node = names.length === 1 ? facts.nodes[names[0] as string] : undefined;
     if (node === undefined) listed.push(...names);
-    const [kind, ready, revision] = [kindOf(node, desired[name]), node?.ready === true, node?.release ?? ""];
+    const kind = kindOf(node, desired[name]);
+    const ready = node?.ready === true;
+    const revision = node?.release ?? "";
     const run = runs.at(-1);
     if (run?.kind === kind && run.ready === ready) run.revisions.push(revision);
     else runs.push({ kind, ready, revisions: [revision] });
@@ -85,7 +88,8 @@ function restore(listed: Facts["nodes"], { machines, desired, runs }: PoolSummar
   const all = inNameOrder(machines);
   const unchanged = desired === poolRevisionOf(spec);
   const nodes: Record<string, NodeFacts> = { ...listed };
-  let [at, revisionsUnclear] = [0, false];
+  let at = 0;
+  let revisionsUnclear = false;
   for (const { count, kind, ready, hash } of runs) {
     const names = all.slice(at, at + count);
     at += count;
@@ -96,8 +100,14 @@ function restore(listed: Facts["nodes"], { machines, desired, runs }: PoolSummar
     if (kind === "older" && !ready && !upToDate && !unchanged && count > 1) revisionsUnclear = true;
     for (const [n, name] of names.entries())
       nodes[`${name}-00000`] = {
-        ...{ pool: spec.pool, ready, release: upToDate ? (wanted[n] ?? null) : null },
-        ...{ version: null, machineId: null, agentFresh: false, gen: null, unschedulable: false },
+        pool: spec.pool,
+        ready,
+        release: upToDate ? (wanted[n] ?? null) : null,
+        version: null,
+        machineId: null,
+        agentFresh: false,
+        gen: null,
+        unschedulable: false,
       };
   }
   return { nodes, revisionsUnclear };

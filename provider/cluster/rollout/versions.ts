@@ -123,7 +123,8 @@ export const controlPlaneNodesOlderThan = (wanted: string, members: readonly str
 function isOlder(running: string | null, wanted: string): boolean {
   if (running === null) return true;
   const parts = (version: string): readonly number[] => version.split(".").map((part) => Number.parseInt(part, 10) || 0);
-  const [a, b] = [parts(running), parts(wanted)];
+  const a = parts(running);
+  const b = parts(wanted);
   const at = [0, 1, 2].find((n) => (a[n] ?? 0) !== (b[n] ?? 0));
   return at !== undefined && (a[at] ?? 0) < (b[at] ?? 0);
 }

@@ -14,7 +14,8 @@ const wasTooLong = ({ text }: Reply): boolean => /message too long/i.test(text);
 
 /** The largest size that arrives, by bisection; null if a probe gives no clear answer. */
 async function largestPacket(context: Context, path: Path<LiveProbe>): Promise<number | null> {
-  let [arrives, lost] = [smallBytes, sizeOf(path)];
+  let arrives = smallBytes;
+  let lost = sizeOf(path);
   context.progress(`measuring the path MTU from ${path.from.node.name} to ${path.to.node.name}`);
   while (lost - arrives > 1) {
     const bytes = Math.floor((arrives + lost) / 2);

@@ -152,7 +152,8 @@ export async function startPods(context: Context, nodes: readonly TargetNode[], 
   const events = [...statuses.values()].every(isReady) ? [] : await readEvents(context);
 
   const problemOf = (pod: string, node: string, flag: string): Problem | null => {
-    const [failure, status = {}] = [rejected.get(pod), statuses.get(pod)];
+    const failure = rejected.get(pod);
+    const status = statuses.get(pod) ?? {};
     if (failure) return createProblem(node, failure);
     if (isReady(status)) return null;
     const own = events.filter(({ involvedObject }) => involvedObject?.name === pod);

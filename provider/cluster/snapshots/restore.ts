@@ -35,7 +35,9 @@ const reportedLength = 64;
 /** `url` is where the nodes will download the file. `takenAt` is null if the file has no readable etcd report. */
 export async function fileSource(path: string, url: string): Promise<RestoreSource & { readonly takenAt: string | null }> {
   const digest = createHash("sha256");
-  let [header, taken, rest] = [Buffer.alloc(0), "", ""];
+  let header = Buffer.alloc(0);
+  let taken = "";
+  let rest = "";
   for await (const part of createReadStream(path)) {
     const bytes = part as Buffer;
     if (header.length < 8) header = Buffer.concat([header, bytes.subarray(0, 8 - header.length)]);

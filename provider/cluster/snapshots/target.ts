@@ -47,7 +47,8 @@ const withToken = (token: string | undefined): Pick<Keys, "sessionToken"> => (to
 
 /** `missing` is the start of the error if the variables are not set; their names follow it. */
 function keysOfEnvironment(env: Env, missing: string): Keys {
-  const [accessKeyId, secretAccessKey] = [environment(env, idVariables), environment(env, secretVariables)];
+  const accessKeyId = environment(env, idVariables);
+  const secretAccessKey = environment(env, secretVariables);
   if (!accessKeyId || !secretAccessKey) throw new UserError(`${missing} ${idVariables[0]} and ${secretVariables[0]}.`);
   // a token is valid only with the keys it was issued with, so AWS_SESSION_TOKEN never joins other keys
   const token = env[idVariables[0]] ? env[tokenVariables[0]] : environment(env, tokenVariables);

@@ -61,7 +61,10 @@ function probeCounts(node: KubeObject, span: "day" | "month", now: number): read
   const at = moment(report?.at);
   if (!report || at === null || Math.abs(now - at) > lateMs) return [];
   const part = record(report[span]);
-  const [probes, failed, gap, pace] = [number(part.probes), number(part.failed), number(part.longest_gap), number(report.pace)];
+  const probes = number(part.probes);
+  const failed = number(part.failed);
+  const gap = number(part.longest_gap);
+  const pace = number(report.pace);
   const since = moment(part.since);
   // A node can write anything here, so invalid counts are ignored.
   if (probes === null || failed === null || gap === null || pace === null || since === null) return [];

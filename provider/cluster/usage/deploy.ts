@@ -57,8 +57,10 @@ const podSpec = (shard: string): object => ({
   tolerations: [
     { key: "node-role.kubernetes.io/control-plane", operator: "Exists" },
     ...["not-ready", "unreachable"].map((state) => ({
-      ...{ key: `node.kubernetes.io/${state}`, operator: "Exists" },
-      ...{ effect: "NoExecute", tolerationSeconds: 30 },
+      key: `node.kubernetes.io/${state}`,
+      operator: "Exists",
+      effect: "NoExecute",
+      tolerationSeconds: 30,
     })),
   ],
   containers: [
@@ -100,7 +102,9 @@ export function meterObjects(shard: string, program: string, target: UsageTarget
     { apiVersion: "v1", kind: "ConfigMap", metadata, data },
     { apiVersion: "v1", kind: "Secret", metadata, data: { "target.json": Buffer.from(JSON.stringify(target)).toString("base64") } },
     {
-      ...{ apiVersion: "apps/v1", kind: "Deployment", metadata: { ...metadata, annotations } },
+      apiVersion: "apps/v1",
+      kind: "Deployment",
+      metadata: { ...metadata, annotations },
       spec: {
         replicas: 1,
         selector: { matchLabels: labels },

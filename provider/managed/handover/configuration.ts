@@ -57,7 +57,7 @@ export function managedConfiguration({ cluster, input, groups }: Pick<Found, "cl
     imported("honest_node_group", labelOf(name), `bundle:${bundle}#${name}`),
     `resource "honest_node_group" "${labelOf(name)}" {\n  cluster = honest_cluster.${id}.handle\n${attributes({ name, ...group }, [], "  ", secret)}\n}\n`,
   ]);
-  return [...[imported("honest_cluster", id, `bundle:${bundle}`), resource, ...ofGroups], ...variables.values()].join("\n");
+  return [imported("honest_cluster", id, `bundle:${bundle}`), resource, ...ofGroups, ...variables.values()].join("\n");
 }
 
 /** TypeScript that creates the same cluster with constructs. */

@@ -3,9 +3,13 @@
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from "node:crypto";
 import { HandoverFailed, type Problem } from "./problem.js";
 
-const [word, number] = ["HPBUNDLE", "1"];
+const word = "HPBUNDLE";
+const number = "1";
 const magic = Buffer.from(`${word}${number}\n`);
-const [lengthBytes, saltBytes, nonceBytes, tagBytes] = [4, 16, 12, 16];
+const lengthBytes = 4;
+const saltBytes = 16;
+const nonceBytes = 12;
+const tagBytes = 16;
 const headBytes = magic.length + lengthBytes + saltBytes + nonceBytes;
 /** 128 MiB and about half a second per guess. */
 const cost = { N: 2 ** 17, r: 8, p: 1, maxmem: 2 ** 28 };
@@ -19,7 +23,8 @@ const keyOf = (passphrase: string, salt: Buffer): Promise<Buffer> =>
   );
 
 export async function encrypt(plain: string, passphrase: string): Promise<Buffer> {
-  const [salt, nonce] = [randomBytes(saltBytes), randomBytes(nonceBytes)];
+  const salt = randomBytes(saltBytes);
+  const nonce = randomBytes(nonceBytes);
   const text = Buffer.from(plain);
   const length = Buffer.alloc(lengthBytes);
   length.writeUInt32BE(text.length);

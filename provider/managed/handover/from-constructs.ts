@@ -73,8 +73,14 @@ export function fromConstructs(state: StateFile, stack: StackJson, wanted: strin
   const removed = [...byAddress.keys()].filter((address) => held.has(address)).sort();
   const left = state.resources.filter((one) => one.mode === "managed" && !removed.includes(addressOf(one))).map(addressOf);
   return {
-    ...{ from: "constructs", cluster, input, groups: given.groups, objects },
-    ...{ removed, left: [...new Set(left)].sort(), outputs: Object.keys(state.outputs ?? {}).sort() },
+    from: "constructs",
+    cluster,
+    input,
+    groups: given.groups,
+    objects,
+    removed,
+    left: [...new Set(left)].sort(),
+    outputs: Object.keys(state.outputs ?? {}).sort(),
   };
 }
 

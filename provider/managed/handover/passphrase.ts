@@ -11,7 +11,8 @@ type Env = Readonly<Record<string, string | undefined>>;
 
 /** @throws HandoverFailed if the passphrase is missing, set twice, unreadable or too short */
 export function passphraseFrom(env: Env): string {
-  const [given, file] = [env[passphraseVariable] || undefined, env[passphraseFileVariable] || undefined];
+  const given = env[passphraseVariable] || undefined;
+  const file = env[passphraseFileVariable] || undefined;
   const how = `Set ${passphraseVariable}, or set ${passphraseFileVariable} to a file with the passphrase on its first line.`;
   if (given === undefined && file === undefined)
     throw new HandoverFailed({ where: passphraseVariable, what: "is not set, and the bundle needs a passphrase", fix: how });

@@ -120,7 +120,8 @@ export function autoscalerHandlers(fleet: Fleet, now: () => number, log: (messag
     },
     NodeGroupIncreaseSize: (request) =>
       change(groupOf(request), ({ id, pool, zone }) => {
-        const [delta, { marker, nodes }] = [Number(request.delta ?? 0), view()];
+        const delta = Number(request.delta ?? 0);
+        const { marker, nodes } = view();
         if (delta < 1) throw new Error(`cannot add ${delta} machines to ${id}: the number must be at least 1`);
         if (marker.tornDown) throw new Error("the cluster is being destroyed");
         const revision = activeRevision(pool.document, [...nodes.values()]);

@@ -31,7 +31,8 @@ async function create(step: Step, given: MachineRecord): Promise<CloudMachine | 
   // A repeated request must equal the first.
   const revision =
     given.attemptedAt === undefined ? active : [document.revision, document.previous].find((one) => one?.id === given.revision);
-  const [template, userData] = [document.zones[zone]?.template, revision && userDataOf(revision.boot, { name, zone, token })];
+  const template = document.zones[zone]?.template;
+  const userData = revision && userDataOf(revision.boot, { name, zone, token });
   const types = revision?.instanceTypes.slice(given.typeIndex ?? 0) ?? [];
   if (revision === undefined || template === undefined || userData === undefined || types.length === 0) {
     await save(step, name, (one) => leave(one, "failed", client.now()));
@@ -84,7 +85,8 @@ async function create(step: Step, given: MachineRecord): Promise<CloudMachine | 
 /** The agents approve a kubelet's certificates by these two objects, as they do for Terraform's workers. */
 async function authorize(step: Step, machine: MachineRecord, address: string): Promise<void> {
   const { client, world, signal } = step;
-  const [nodeName = "", machineId = ""] = [nodeNameOf(machine), machine.id];
+  const nodeName = nodeNameOf(machine) ?? "";
+  const machineId = machine.id ?? "";
   must(await writeAddresses(client, { [nodeName]: [address] }, { signal }));
   if (machine.token !== undefined && nodeOf(world, machine) === undefined) {
     const [tokenId = "", tokenSecret = ""] = machine.token.split(".");

@@ -17,7 +17,8 @@ const validDays = 3650;
 function ensureCertificates(folder: string): Readonly<Record<"serverKey" | "serverCert" | "clientCert", string>> {
   const path = (name: keyof typeof autoscalerTlsFiles): string => join(folder, autoscalerTlsFiles[name]);
   if (!existsSync(path("clientCert"))) {
-    const [server, client] = [createServerCertificate(new Date(), validDays), createServerCertificate(new Date(), validDays)];
+    const server = createServerCertificate(new Date(), validDays);
+    const client = createServerCertificate(new Date(), validDays);
     writeFileSync(path("serverKey"), server.keyPem, { mode: 0o600 });
     writeFileSync(path("serverCert"), server.certPem);
     // The autoscaler runs as another user.

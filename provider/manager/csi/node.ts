@@ -13,7 +13,8 @@ export interface NodeMachine {
   readonly run: (script: string, ...args: readonly string[]) => Promise<string>;
 }
 
-const [stageUnstageVolume, getVolumeStats] = [1, 2];
+const stageUnstageVolume = 1;
+const getVolumeStats = 2;
 
 // blkid exits with 2 both for a blank device and for one that it cannot read, so the read is tried first.
 const stageScript = `set -eu
@@ -110,8 +111,10 @@ export function nodeService({ id: machineId, run }: NodeMachine): Methods {
 /** What upstream's node-driver-registrar serves. The kubelet retries a registration that failed. */
 export const registrationService = (endpoint: string, log: (message: string) => void): Methods => ({
   "/pluginregistration.Registration/GetInfo": method(messages.empty, messages.registrationInfo, () => ({
-    ...{ type: "CSIPlugin", name: localDriver },
-    ...{ endpoint, versions: ["1.0.0"] },
+    type: "CSIPlugin",
+    name: localDriver,
+    endpoint,
+    versions: ["1.0.0"],
   })),
   "/pluginregistration.Registration/NotifyRegistrationStatus": method(
     messages.registrationStatus,

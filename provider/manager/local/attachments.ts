@@ -9,7 +9,8 @@ import { hasFinalizer, messageOf, must, setMetadata } from "./access.js";
 const storage = "storage.k8s.io/v1";
 const finalizer = `${prefix}attachment`;
 /** The Node and the PersistentVolume may be gone by the time of the detach. */
-const [diskAnnotation, machineAnnotation] = [`${prefix}disk`, `${prefix}machine`];
+const diskAnnotation = `${prefix}disk`;
+const machineAnnotation = `${prefix}machine`;
 
 interface Attachment extends KubeObject {
   readonly spec: { readonly attacher: string; readonly nodeName: string; readonly source: { readonly persistentVolumeName?: string } };
@@ -31,7 +32,8 @@ export function attachmentController({ client, log }: FeatureContext, api: Local
     client.patch(keyOf(attachment), { metadata: { uid: attachment.metadata.uid }, status }, { subresource: "status", signal });
 
   const detach = async ({ metadata: { annotations = {} } }: Attachment, signal: AbortSignal): Promise<void> => {
-    const [disk, machine] = [annotations[diskAnnotation], annotations[machineAnnotation]];
+    const disk = annotations[diskAnnotation];
+    const machine = annotations[machineAnnotation];
     if (disk === undefined || machine === undefined) return;
     must(await api.detach(disk, machine, signal));
     log(`detached ${disk} from ${machine}`);
@@ -80,7 +82,8 @@ export function attachmentController({ client, log }: FeatureContext, api: Local
             await setMetadata(client, attachment, { finalizer, held: false, annotations: {} }, signal);
           }
         } catch (cause) {
-          const [field, message] = [leaving ? "detachError" : "attachError", messageOf(cause).slice(0, 1000)] as const;
+          const field = leaving ? "detachError" : "attachError";
+          const message = messageOf(cause).slice(0, 1000);
           problems.push(`PersistentVolume ${spec.source.persistentVolumeName} on ${spec.nodeName}: ${message}`);
           // The pod's events show it. A repeated write would start another pass at once.
           if (status?.[field]?.message !== message) await setStatus(attachment, { [field]: { message } }, signal);

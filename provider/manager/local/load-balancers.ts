@@ -27,7 +27,8 @@ export function serviceController({ client, clock, log }: FeatureContext, api: L
   };
 
   const ensure = async (listed: KubeObject, backends: readonly string[], signal: AbortSignal): Promise<void> => {
-    const [name, request] = [balancerName(listed), requestFor(listed, backends)];
+    const name = balancerName(listed);
+    const request = requestFor(listed, backends);
     // First, so that a load balancer never outlives its Service.
     const service = await setMetadata(client, listed, { finalizer, held: true, annotations: {} }, signal);
     if (!service) return;
@@ -59,13 +60,13 @@ export function serviceController({ client, clock, log }: FeatureContext, api: L
       kind: "Event",
       metadata: { name: `${name}.${client.now().toString(16)}`, namespace },
       involvedObject: { ...keyOf(service), uid },
-      ...{
-        type: "Warning",
-        reason: "SyncLoadBalancerFailed",
-        message: message.slice(0, 1000),
-        source: { component: "honest-paas-manager" },
-      },
-      ...{ firstTimestamp: at, lastTimestamp: at, count: 1 },
+      type: "Warning",
+      reason: "SyncLoadBalancerFailed",
+      message: message.slice(0, 1000),
+      source: { component: "honest-paas-manager" },
+      firstTimestamp: at,
+      lastTimestamp: at,
+      count: 1,
     };
     if ((await client.create(event, { signal })).ok) warned.set(balancerName(service), message);
   };

@@ -89,7 +89,8 @@ export function accrue(record: OpenRecord, seen: Observation, maxIntervalMs: num
   const cpuUntil = (at: number): number => Math.floor(cpu * ((at - record.at) / length));
   const days = { ...record.days };
   for (let hour = Math.floor(record.at / hourMs) * hourMs; hour < seen.at; hour += hourMs) {
-    const [from, to] = [Math.max(hour, record.at), Math.min(hour + hourMs, seen.at)];
+    const from = Math.max(hour, record.at);
+    const to = Math.min(hour + hourMs, seen.at);
     const used = usedIn((to - from) / 1000, cpuUntil(to) - cpuUntil(from), kind, seen);
     const hours = days[dayOf(hour)]?.hours ?? {};
     const { shard, uid, cluster, account } = seen;

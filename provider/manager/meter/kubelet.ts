@@ -27,7 +27,8 @@ interface NodeStatus {
 function samplesOf(containers: readonly ContainerStats[]): Readonly<Record<string, Sample>> {
   const samples: Record<string, Sample> = {};
   for (const { name, startTime, cpu, memory } of containers) {
-    const [started, read] = [Date.parse(startTime ?? ""), Date.parse(cpu?.time ?? "")];
+    const started = Date.parse(startTime ?? "");
+    const read = Date.parse(cpu?.time ?? "");
     if (Number.isNaN(started + read) || typeof cpu?.usageCoreNanoSeconds !== "number") continue;
     // just after a restart the old container may be listed too
     if (started < (samples[name]?.started ?? 0)) continue;

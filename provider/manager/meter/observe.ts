@@ -48,7 +48,8 @@ export async function observeShard({ shard, client, readKubelet }: Source, at: n
   if (claims.length === 0) return { clusters: new Map(), unread: [] };
   const selector = Object.entries(memberSelector).map((label) => label.join("="));
   const [pods, volumes, nodes] = await Promise.all([list("Pod", selector.join(",")), list("PersistentVolumeClaim"), list("Node")]);
-  const [podsIn, volumesIn] = [byNamespace(pods), byNamespace(volumes)];
+  const podsIn = byNamespace(pods);
+  const volumesIn = byNamespace(volumes);
 
   const used = new Set(claims.flatMap(({ namespace }) => podsIn(namespace).map(nodeOf)));
   const stats = new Map<string, NodeSamples>();
@@ -69,7 +70,13 @@ export async function observeShard({ shard, client, readKubelet }: Source, at: n
       for (const [name, sample] of containers) if (pricedContainers.includes(name)) samples[`${pod.metadata.uid}/${name}`] = sample;
     }
     return {
-      ...{ shard, uid, cluster, account, replicas, at, samples },
+      shard,
+      uid,
+      cluster,
+      account,
+      replicas,
+      at,
+      samples,
       free: !members.some(serves) || (await isMigrating(client, claim, signal)),
       pods: members.map(({ metadata }) => metadata.uid ?? ""),
       complete: members.filter(serves).every(({ metadata }) => `${metadata.uid}/kube-apiserver` in samples),

@@ -10,7 +10,8 @@ import { text } from "../shared/decode.js";
 const nameOf = choice(catalogueNames);
 
 function problems(config: ObjectValue): readonly Diagnostic[] {
-  const [name, version] = [text(config.addon_name), text(config.kubernetes_version)];
+  const name = text(config.addon_name);
+  const version = text(config.kubernetes_version);
   const wrong = (attribute: string, got: string, allowed: string): Diagnostic =>
     error("invalid-value", `Invalid value for ${attribute}`, `${attribute} is ${JSON.stringify(got)}. Allowed: ${allowed}.`, [attribute]);
   return [

@@ -70,7 +70,11 @@ function installOf(planned: ObjectValue, desired: Desired, operation: AddonOpera
   const ready =
     catalogue && (() => awaitCatalogueAddon(catalogue.name, client, { addonName: name, namespace, values: valuesOf(desired) }, operation));
   return {
-    ...{ digest: String(planned.input_digest), namespace, chartDigest, wait: planned.wait !== false, awaitReady: ready ?? undefined },
+    digest: String(planned.input_digest),
+    namespace,
+    chartDigest,
+    wait: planned.wait !== false,
+    awaitReady: ready ?? undefined,
     source: catalogue ? "catalogue" : source.kind === "chart" ? "chart" : "manifest",
     version: catalogue?.version ?? (source.kind === "chart" ? (source.chart.version ?? null) : null),
     render: (upgrade: boolean) => render(desired, chartDigest, { client, access }, upgrade),

@@ -12,8 +12,17 @@ import type { Target } from "./target.js";
 
 /** The attributes that decide the objects. */
 export const renderInputs: readonly string[] = [
-  ...["addon_name", "addon_version", "catalogue_name", "namespace", "manifest", "source", "chart"],
-  ...["configuration_values", "sensitive_values", "service_account_role_arn", "mirror"],
+  "addon_name",
+  "addon_version",
+  "catalogue_name",
+  "namespace",
+  "manifest",
+  "source",
+  "chart",
+  "configuration_values",
+  "sensitive_values",
+  "service_account_role_arn",
+  "mirror",
 ];
 
 export interface Desired {
@@ -58,8 +67,11 @@ export function desiredOf(value: ObjectValue, { version, mirror }: Target, { sig
   const cache = text(config.cache_dir);
   const env = cache === null ? process.env : { ...process.env, HONEST_PAAS_CACHE: cache };
   const common = {
-    ...{ name: String(value.addon_name), kubernetes: String(version), role: text(value.service_account_role_arn) },
-    ...{ values: text(value.configuration_values) ?? "", sensitiveValues: text(value.sensitive_values) ?? "" },
+    name: String(value.addon_name),
+    kubernetes: String(version),
+    role: text(value.service_account_role_arn),
+    values: text(value.configuration_values) ?? "",
+    sensitiveValues: text(value.sensitive_values) ?? "",
     helm: { signal, env, log: (line: string) => log("info", line), mirror: mirror.binaries ?? undefined, mirrorCa: mirror.ca ?? undefined },
   };
   const entry = entryOf(value);

@@ -20,7 +20,8 @@ export const adoptionSchema: Schema = {
     pod_ipv4_cidr: text("CIDR block for pod addresses, which must be the cluster's."),
     service_ipv4_cidr: text("CIDR block for Service addresses, which must be the cluster's."),
     cert_names: {
-      ...{ type: { list: "string" }, required: true },
+      type: { list: "string" },
+      required: true,
       description: `Names in the new API servers' certificate, which must include those that the old kubelets use. ${atCreate}`,
     },
     endpoint_name: text("Host name under which nodes reach the new API endpoint."),

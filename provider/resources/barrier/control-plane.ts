@@ -40,7 +40,8 @@ function placesOf(barrier: ObjectValue): { readonly at: string; readonly from: s
 /** The new place would start empty, and the old one would be deleted with all data. */
 export function otherPlaceRefusal(prior: ObjectValue | null, proposed: ObjectValue): readonly Diagnostic[] {
   if (prior === null || hasUnknown(proposed.control_plane ?? null)) return [];
-  const [before, now] = [placesOf(prior), placesOf(proposed)];
+  const before = placesOf(prior);
+  const now = placesOf(proposed);
   if (now.from === null && isRestoreAhead(prior, proposed)) return [];
   if (before.from !== null && now.from !== null && ![before.at, before.from].every((place) => [now.at, now.from].includes(place)))
     return [

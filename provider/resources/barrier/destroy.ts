@@ -16,7 +16,8 @@ import { barrierInput } from "./schema.js";
 const localLimitMs = 120_000;
 
 function whatMayBeLeft(prior: ObjectValue): string {
-  const [cluster, integration] = [String(prior.cluster), integrationOf(prior)];
+  const cluster = String(prior.cluster);
+  const integration = integrationOf(prior);
   const names = integration && cloudNames[integration.cloud];
   if (!names) return "Check the cloud for load balancers and volumes that Kubernetes created.";
   if (integration.cloud === "local")

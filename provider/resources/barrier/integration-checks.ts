@@ -48,7 +48,8 @@ const some = (names: readonly string[]): string =>
 
 /** Sentences about the objects whose controller the change removes. */
 async function orphans({ access, before, after }: IntegrationChange, context: Context): Promise<Outcome<readonly string[]>> {
-  const [client, call] = [clusterClient(context, access), { signal: context.signal }];
+  const client = clusterClient(context, access);
+  const call = { signal: context.signal };
   const balancers = before?.loadBalancers && !after?.loadBalancers ? await listBalancers(client, call) : ok([]);
   if (!balancers.ok) return balancers;
   const volumes = before?.volumes && !after?.volumes ? await listVolumes(client, call) : ok([]);

@@ -13,7 +13,8 @@ export function movedWorkerRefusals(prior: ObjectValue | null, proposed: ObjectV
     const zones = texts(listed);
     const countsIn = (workers: Value | undefined): ZoneCounts =>
       Object.fromEntries(zones.map((zone) => [zone, countOf(workers, (ordinal) => workerName(cluster, group, zone, ordinal))]));
-    const [before, after] = [countsIn(prior.workers), countsIn(proposed.workers)];
+    const before = countsIn(prior.workers);
+    const after = countsIn(proposed.workers);
     const growth = (zone: string): number => (after[zone] ?? 0) - (before[zone] ?? 0);
     const shrinking = zones.filter((zone) => growth(zone) < 0);
     if (shrinking.length === 0 || !zones.some((zone) => growth(zone) > 0)) return [];

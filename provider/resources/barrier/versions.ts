@@ -38,7 +38,8 @@ export const isRestoreAhead = (prior: ObjectValue, proposed: ObjectValue): boole
 
 /** Version changes that the skew policy forbids. Reported at plan time, before anything changes. */
 export function refusedVersions(prior: ObjectValue | null, proposed: ObjectValue, seen: SeenVersions): readonly Diagnostic[] {
-  const [cluster, version] = [text(proposed.cluster) ?? "", text(proposed.version)];
+  const cluster = text(proposed.cluster) ?? "";
+  const version = text(proposed.version);
   if (version === null) return [];
   const workers = Object.entries(isObject(proposed.workers) ? proposed.workers : {}).flatMap(([name, worker]) => {
     const of = isObject(worker) ? text(worker.version) : null;

@@ -3,11 +3,15 @@ import type { Attribute } from "../../terraform/framework/schema.js";
 
 const roll = "A change replaces the machine.";
 const value = (type: "string" | "number", description: string): Attribute => ({
-  ...{ type, required: true, change: "roll" },
+  type,
+  required: true,
+  change: "roll",
   description: `${description} ${roll}`,
 });
 const feature = (description: string, attributes: Readonly<Record<string, Attribute>>): Attribute => ({
-  ...{ optional: true, change: "roll", description: `${description} ${roll}` },
+  optional: true,
+  change: "roll",
+  description: `${description} ${roll}`,
   nested: { mode: "single", attributes },
 });
 
@@ -18,17 +22,23 @@ const stage = {
 
 export const apiServerAttribute: Attribute = feature("Control plane only. Authentication, encryption and auditing in the API server.", {
   flags: {
-    ...{ type: { map: { list: "string" } }, optional: true, change: "roll" },
+    type: { map: { list: "string" } },
+    optional: true,
+    change: "roll",
     description: `Flags by name without dashes. A flag is repeated for each of its values, in order. They override \`component_flags\`. ${roll}`,
   },
   oidc: {
-    ...{ type: "bool", optional: true, change: "roll" },
+    type: "bool",
+    optional: true,
+    change: "roll",
     description: `Whether the API server accepts the issuers in \`honest_barrier.oidc\`. Default: false. ${roll}`,
   },
   token_webhook: feature("A server that authenticates bearer tokens by TokenReview. Default: none.", {
     url: value("string", "HTTPS URL of the webhook."),
     ca: {
-      ...{ type: "string", optional: true, change: "roll" },
+      type: "string",
+      optional: true,
+      change: "roll",
       description: `PEM CA certificates that verify the webhook. Default: the machine's trust store. ${roll}`,
     },
   }),

@@ -46,7 +46,8 @@ export function documentsWait(prior: ObjectValue, proposed: ObjectValue): Wait |
 
 /** Refuses to retire the old CAs while this machine's boot document depends on them: the machine could not rejoin. */
 export function olderThanRetired(prior: ObjectValue, proposed: ObjectValue): Diagnostic | null {
-  const [retired, carries] = [Number(proposed.retired ?? 0), Number(prior.authorities ?? 0)];
+  const retired = Number(proposed.retired ?? 0);
+  const carries = Number(prior.authorities ?? 0);
   if (carries >= retired) return null;
   const { cluster, name } = specOf(proposed);
   return error(

@@ -86,10 +86,13 @@ interface PoolFacts {
 const poolFacts = perObject((_: Facts) => new WeakMap<Roster, PoolFacts>());
 
 function poolFactsOf(facts: Facts, state: ObjectValue): PoolFacts {
-  const [spec, revisions] = [specOf(state), rosterOf(state)];
+  const spec = specOf(state);
+  const revisions = rosterOf(state);
   const known = poolFacts(facts).get(revisions);
   if (known) return known;
-  const [roster, machines, isWorker] = [textMap(state.roster), Object.keys(revisions), spec.role === "worker"];
+  const roster = textMap(state.roster);
+  const machines = Object.keys(revisions);
+  const isWorker = spec.role === "worker";
   const nodes =
     isWorker && machines.length > largestListedPool && isCompact(roster)
       ? summarizePool(facts, roster, spec)

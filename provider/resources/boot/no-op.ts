@@ -35,7 +35,8 @@ export function addedOrRemoved(prior: ObjectValue, config: ObjectValue): readonl
 
 function differing(attributes: Readonly<Record<string, Attribute>>, prior: ObjectValue, config: ObjectValue, at: Path): readonly Path[] {
   return Object.entries(attributes).flatMap(([name, attribute]) => {
-    const [before, given] = [prior[name] ?? null, config[name] ?? null];
+    const before = prior[name] ?? null;
+    const given = config[name] ?? null;
     const path = [...at, name];
     if (given === null) return before === null || isComputed(attribute) ? [] : [path];
     if (before === null) return [path];

@@ -30,8 +30,18 @@ import { withStoredTexts } from "./stored-texts.js";
 
 /** The outputs that change only together with the boot document. */
 const outputs = [
-  ...["authorities", "release", "version", "etcd_number", "etcd_disk", "repairs"],
-  ...["user_data", "user_data_bytes", "boot_stage", "instance_type", "image", "root_disk_gib"],
+  "authorities",
+  "release",
+  "version",
+  "etcd_number",
+  "etcd_disk",
+  "repairs",
+  "user_data",
+  "user_data_bytes",
+  "boot_stage",
+  "instance_type",
+  "image",
+  "root_disk_gib",
 ] as const;
 
 const nothingPending: ObjectValue = { pending: null, pending_count: 0 };

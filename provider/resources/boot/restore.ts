@@ -79,7 +79,8 @@ export const isRestoredAgain = (prior: ObjectValue, proposed: ObjectValue, plann
 
 export function restoreProblems(prior: ObjectValue, proposed: ObjectValue, facts: Facts | null, now: number): readonly Diagnostic[] {
   const { cluster, name } = specOf(proposed);
-  const [wanted, made] = [etcdNumber(specOf(proposed)), createdWith(prior)];
+  const wanted = etcdNumber(specOf(proposed));
+  const made = createdWith(prior);
   const refuse = (detail: string, path: readonly string[]): readonly Diagnostic[] => [
     error("restore-refused", "Cannot restore this snapshot", `Cluster ${cluster}: ${detail}. Nothing was changed.`, path),
   ];

@@ -11,7 +11,8 @@ export const rosterOf = (value: ObjectValue): Roster => desiredRevisions(textMap
 
 /** Keeps the prior roster if the configured one is another spelling of it, so that a state with written-out revisions has an empty plan. */
 export function plannedRoster(prior: ObjectValue, proposed: ObjectValue): Value {
-  const [before, wanted] = [prior.roster ?? null, proposed.roster ?? null];
+  const before = prior.roster ?? null;
+  const wanted = proposed.roster ?? null;
   if (equalValues(before, wanted)) return wanted;
   return equalValues(rosterOf({ ...proposed, roster: before }), rosterOf(proposed)) ? before : wanted;
 }

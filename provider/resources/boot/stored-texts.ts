@@ -7,9 +7,11 @@ import { isObject } from "../shared/decode.js";
 import { specOf } from "./render.js";
 
 export function withStoredTexts(prior: ObjectValue, proposed: ObjectValue): ObjectValue {
-  const [stored, wanted] = [prior.spec, proposed.spec];
+  const stored = prior.spec;
+  const wanted = proposed.spec;
   if (!isObject(stored) || !isObject(wanted) || hasUnknown(wanted)) return proposed;
-  const [before, after] = [withCanonicalTexts(specOf(prior)), withCanonicalTexts(specOf(proposed))];
+  const before = withCanonicalTexts(specOf(prior));
+  const after = withCanonicalTexts(specOf(proposed));
   if (before === specOf(prior) && after === specOf(proposed)) return proposed;
   const fields: readonly (keyof MachineSpec)[] = ["mirror_ca", "user_data_parts"];
   const same = fields.filter((name) => canonicalJson(before[name]) === canonicalJson(after[name]));

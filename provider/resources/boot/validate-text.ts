@@ -26,10 +26,8 @@ const entriesOf = (value: Value | undefined): readonly (readonly [string, Value]
 export function textProblems(config: ObjectValue): readonly Diagnostic[] {
   const spec = isObject(config.spec) ? config.spec : {};
   const late = isObject(config.late) ? config.late : {};
-  const [flags, parts] = [
-    ["spec", "component_flags"],
-    ["spec", "user_data_parts"],
-  ];
+  const flags = ["spec", "component_flags"];
+  const parts = ["spec", "user_data_parts"];
   const problems = [
     ...["name", "endpoint_name"].flatMap((name) => check("host", spec[name], ["spec", name])),
     ...["mirror_binaries", "mirror_images"].flatMap((name) => urlCharacters(text(spec[name]), ["spec", name])),

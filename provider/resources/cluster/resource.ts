@@ -68,7 +68,8 @@ const withGateway = (resource: Resource): Resource => ({
     const response = await resource.read(request, context);
     const { state } = response;
     if (state === null || isObject(state.gateway) || typeof state.inventory !== "string") return response;
-    const [{ spec }, inventory] = [parseStoredSpec(plainInputs(clusterInputs, state)), inventoryOf(state)];
+    const { spec } = parseStoredSpec(plainInputs(clusterInputs, state));
+    const inventory = inventoryOf(state);
     const gateway = spec ? gatewayOf(spec, (name) => inventory[name]?.current?.attributes) : null;
     return { ...response, state: { ...state, gateway: hasUnknown(gateway) ? null : gateway } };
   },

@@ -47,7 +47,8 @@ function costOf(input: Json, group: string | null): Value {
 }
 
 function groupCost(value: ObjectValue): Value {
-  const [cluster, name] = [readHandle(value.cluster)?.spec, text(value.name)];
+  const cluster = readHandle(value.cluster)?.spec;
+  const name = text(value.name);
   if (cluster === undefined || name === null) return unknown;
   return costOf({ ...cluster, node_groups: { [name]: plainInputs(nodeGroupInputs, value) } }, name);
 }

@@ -60,7 +60,8 @@ function movedNodes(before: ClusterSpec["control_plane"], now: ClusterSpec["cont
 
 /** The cloud's API would refuse a smaller volume, but only in the middle of the apply. */
 function shrunkDisks(before: ClusterSpec, now: ClusterSpec): readonly Problem[] {
-  const [was, is] = [before.control_plane.etcd_volume.size_gib, now.control_plane.etcd_volume.size_gib];
+  const was = before.control_plane.etcd_volume.size_gib;
+  const is = now.control_plane.etcd_volume.size_gib;
   if (!(is < was)) return [];
   return [{ ...fixed(["control_plane", "etcd_volume", "size_gib"], was, is), message: "cannot be decreased", allowed: `${was} or more` }];
 }

@@ -100,7 +100,12 @@ function outcome(bundle: Bundle, { resources }: Evaluated, key: string): ObjectV
   const blocks = Object.entries(objects).map(([name, { current }]) => ({ name, type: current?.type ?? null, action: "no-op" }));
   return {
     blocks: blocks.sort((a, b) => (a.name < b.name ? -1 : 1)),
-    ...{ steps: [], pending: [], status: "IMPORTED", versions: {}, log: logPath(key), timeouts: null },
+    steps: [],
+    pending: [],
+    status: "IMPORTED",
+    versions: {},
+    log: logPath(key),
+    timeouts: null,
     // A new lineage, so that older checkpoints of this cluster in the directory do not match.
     inventory: inventoryText({ serial: 1, lineage: randomUUID(), account: null, objects }),
   };

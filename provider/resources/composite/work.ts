@@ -74,11 +74,16 @@ export async function planWork(wanted: Desired, stored: StoredInventory, context
   // This apply records the boot documents and then continues, so the user does not need the warning.
   const shown = now.diagnostics.filter(({ code }) => !(moves && code === "boot-documents-pending"));
   return {
-    ...{ now, last: all, moves },
+    now,
+    last: all,
+    moves,
     outcome: {
       blocks: certain && !first ? rows(all.changes) : unknown,
       steps: first ? [...bothPhasesSteps(first)] : certain ? stepsOf({ changes: all.changes, members }) : unknown,
-      ...{ pending: unknown, status: unknown, versions: unknown, inventory: unknown },
+      pending: unknown,
+      status: unknown,
+      versions: unknown,
+      inventory: unknown,
     },
     diagnostics: deduplicate([...shown, ...extra, ...deferredDeletesWarning(wanted.spec.name, retained)]),
   };
@@ -109,7 +114,8 @@ export async function applyWork(wanted: Desired, options: WorkOptions): Promise<
   const found = currentInventory(prior, folder);
   const lost = found.lost && (prior !== null || (await anyObjectExists(found.stored, wanted.spec, context, makers)));
   const stored = found.lost && !lost ? empty : found.stored;
-  const [serial, lineage] = [storedInventoryOf(prior).serial + 1, stored.lineage ?? randomUUID()];
+  const serial = storedInventoryOf(prior).serial + 1;
+  const lineage = stored.lineage ?? randomUUID();
   const account = new Account(stored.account);
   const now = (objects: Inventory): StoredInventory => ({ serial, lineage, account: account.name, objects });
   const checkpoint = checkpointWriter(folder, context.signal, now);
@@ -119,7 +125,13 @@ export async function applyWork(wanted: Desired, options: WorkOptions): Promise<
   const events = eventWriter(() => apiOf(writer, context), log, context.clock);
   const run = ({ resources }: Pick<Desired, "resources">, signal: AbortSignal): Promise<Reconciled> =>
     reconcile({
-      ...{ resources, writer, outside: wanted.outside, retained, signal, clock: context.clock, tracksCluster },
+      resources,
+      writer,
+      outside: wanted.outside,
+      retained,
+      signal,
+      clock: context.clock,
+      tracksCluster,
       vendorsOf: () => makers(roundContext({ ...context, signal }), wanted.spec, account),
       log,
       onStep: (step) => events.add(eventOf(step, wanted.members, writer, context.clock.now())),
@@ -181,8 +193,16 @@ const doneSteps = ({ members }: Desired, writer: InventoryWriter, did: ReadonlyM
   stepsOf({
     members,
     changes: [...did].map(([name, action]) => ({
-      ...{ name, action, type: writer.current(name)?.type ?? "", resource: null, prior: null, deposed: false },
-      ...{ createFirst: false, planned: null, destroyPrivate: null, dependencies: [] },
+      name,
+      action,
+      type: writer.current(name)?.type ?? "",
+      resource: null,
+      prior: null,
+      deposed: false,
+      createFirst: false,
+      planned: null,
+      destroyPrivate: null,
+      dependencies: [],
     })),
   });
 

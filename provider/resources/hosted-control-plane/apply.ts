@@ -27,7 +27,9 @@ const managementClient = (value: ObjectValue, context: Context) => clusterClient
 
 const operationOn = (value: ObjectValue, verb: keyof typeof controlPlaneTimeouts, context: Context): Operation => ({
   ...operationOptions(context, timeoutMs(value, verb, controlPlaneTimeouts[verb]), { cluster: String(value.cluster) }),
-  ...{ client: managementClient(value, context), input: placementOf(value), everyMs: 500 },
+  client: managementClient(value, context),
+  input: placementOf(value),
+  everyMs: 500,
 });
 
 const notApplied = (value: ObjectValue, failure: Failure): Diagnostic =>
@@ -48,7 +50,8 @@ const notExpanded = (prior: ObjectValue, planned: ObjectValue, failure: Failure)
 /** A failed create stores nothing: a tainted resource would be replaced, and its volumes deleted. */
 export async function applyControlPlane({ prior, planned, private: held }: ApplyRequest, context: Context): Promise<StateResponse> {
   const refused = (diagnostic: Diagnostic): StateResponse => ({ state: prior, private: held, diagnostics: [diagnostic] });
-  const [input, revision] = [controlPlaneInput(planned, prior), await desiredRevision(planned)];
+  const input = controlPlaneInput(planned, prior);
+  const revision = await desiredRevision(planned);
   const base = operationOn(planned, prior === null ? "create" : "update", context);
   const operation = { ...base, input, revision, skipSnapshot: isSnapshotSkipped(input.cluster) };
   const members = await retrying(operation, "reading the members", () => readMembers(base.client, input, { signal: base.signal }));
@@ -85,7 +88,9 @@ function commonRevision(state: ObjectValue, members: readonly MemberState[]): st
 }
 
 export async function readControlPlane({ state, private: held }: ReadRequest, context: Context): Promise<StateResponse> {
-  const [client, place, call] = [managementClient(state, context), placementOf(state), { signal: context.signal }];
+  const client = managementClient(state, context);
+  const place = placementOf(state);
+  const call = { signal: context.signal };
   const unread = (failure: Failure): StateResponse => {
     const detail = `${capital(describeFailure(failure))}. The members keep serving without it. The state is unchanged, and changes to the control plane fail until the host that runs Terraform can reach ${client.endpoint}.`;
     const summary = `The management cluster of ${place.cluster} could not be read`;
@@ -102,7 +107,8 @@ export async function readControlPlane({ state, private: held }: ReadRequest, co
   const { open, opens } = windowState(window, client.now());
   const unready = describeUnready(members.value);
   const observed: Observed = {
-    ...{ running: Object.fromEntries(members.value.map(({ name, version }) => [name, version])), allReady: unready === "" },
+    running: Object.fromEntries(members.value.map(({ name, version }) => [name, version])),
+    allReady: unready === "",
     ...(open || window === null ? {} : { opens: opens ? formatOpening(window, opens) : "an unknown time" }),
   };
   if (state.move === "leaves") return { state, private: { ...observed } };

@@ -17,7 +17,9 @@ import { bucketOf } from "../barrier/parts/audit.js";
 import { isObject, text, textMap, texts } from "../shared/decode.js";
 
 export const placementOf = (value: ObjectValue): Placement => ({
-  ...{ cluster: String(value.cluster), shard: String(value.shard), namespace: String(value.namespace) },
+  cluster: String(value.cluster),
+  shard: String(value.shard),
+  namespace: String(value.namespace),
   portSet: value.port_set === 1 ? 1 : 0,
 });
 
@@ -28,16 +30,21 @@ function podInput(value: ObjectValue): PodInput {
   const pki = parsePki(String(value.pki));
   if (!pki) throw new Error("pki is not a bundle of honest_pki");
   return {
-    ...{ ...placementOf(value), pki, keyring: text(value.keyring), rotation: text(value.rotation) || null },
-    ...{ version: String(value.version), size: value.size as HostedSize },
-    ...{ nodeSelector: textMap(value.node_selector), priorityClass: text(value.priority_class) },
-    ...{ endpointName: String(value.endpoint_name), endpointAddresses: [...new Set(texts(value.endpoint_addresses))] },
-    ...{
-      certNames: [...texts(value.cert_names)].sort(),
-      podCidr: String(value.pod_ipv4_cidr),
-      serviceCidr: String(value.service_ipv4_cidr),
-    },
-    ...{ componentFlags: textMap(value.component_flags), apiServer: (value.api_server ?? null) as ApiServerSpec | null },
+    ...placementOf(value),
+    pki,
+    keyring: text(value.keyring),
+    rotation: text(value.rotation) || null,
+    version: String(value.version),
+    size: value.size as HostedSize,
+    nodeSelector: textMap(value.node_selector),
+    priorityClass: text(value.priority_class),
+    endpointName: String(value.endpoint_name),
+    endpointAddresses: [...new Set(texts(value.endpoint_addresses))],
+    certNames: [...texts(value.cert_names)].sort(),
+    podCidr: String(value.pod_ipv4_cidr),
+    serviceCidr: String(value.service_ipv4_cidr),
+    componentFlags: textMap(value.component_flags),
+    apiServer: (value.api_server ?? null) as ApiServerSpec | null,
     shutdownDelaySeconds: shutdownDelaySeconds(Number(value.balancer_detection_seconds ?? 0)),
     lifetimeSeconds: certificatePolicy(value).lifetimeSeconds,
     restore: isObject(value.restore) ? { number: restoreNumberOf(value), sha256: String(value.restore.sha256) } : null,
@@ -71,8 +78,13 @@ export function controlPlaneInput(value: ObjectValue, prior: ObjectValue | null)
   const move = value.move === "joins" || value.move === "leaves" ? value.move : null;
   const isRestoring = move === null && restoreNumberOf(value) > restoreNumberOf(prior) && isObject(value.restore_source);
   return {
-    ...{ ...podInput(value), letters: lettersOf(value), zones: texts(value.zones), move },
-    ...{ storageClass: text(value.storage_class), volumeGib: Number(value.volume_gib), endpointPort: Number(value.endpoint_port) },
+    ...podInput(value),
+    letters: lettersOf(value),
+    zones: texts(value.zones),
+    move,
+    storageClass: text(value.storage_class),
+    volumeGib: Number(value.volume_gib),
+    endpointPort: Number(value.endpoint_port),
     mayBootstrap: prior === null && move === null && value.born !== true && restoreNumberOf(value) === 0,
     restoreSource: isRestoring ? (value.restore_source as unknown as RestoreSource) : null,
     agentObjects: agentObjects(value),

@@ -50,7 +50,8 @@ function fixedProblems(prior: ObjectValue, proposed: ObjectValue): readonly Diag
 }
 
 function restoreDiagnostics(prior: ObjectValue | null, proposed: ObjectValue, now: number): readonly Diagnostic[] {
-  const [wanted, held] = [restoreNumberOf(proposed), restoreNumberOf(prior)];
+  const wanted = restoreNumberOf(proposed);
+  const held = restoreNumberOf(prior);
   const refuse = (why: string, path: string): readonly Diagnostic[] => [
     error("restore-refused", "Cannot restore this snapshot", `Cluster ${proposed.cluster}: ${why}. Nothing was changed.`, [path]),
   ];
@@ -110,7 +111,8 @@ export async function planControlPlane(
   // `born` becomes true in the first refresh, and matters only in a create.
   const keepsBorn = prior !== null && typeof prior.born === "boolean" && typeof config.born === "boolean";
   const proposed = keepsBorn ? proposePlan(controlPlaneSchema, { ...config, born: prior.born ?? null }, prior) : given;
-  const [cluster, version] = [String(proposed.cluster), text(proposed.version)];
+  const cluster = String(proposed.cluster);
+  const version = text(proposed.version);
   const skew = version === null ? null : controlPlaneVersionProblem(version, prior === null ? {} : (observed.running ?? {}));
   const diagnostics = [
     ...(skew ? [versionRefused(cluster, skew, ["version"])] : []),

@@ -32,8 +32,13 @@ function forMembers(attribute: Attribute, description = attribute.description): 
 }
 
 const shared = Object.entries({
-  ...{ api_server: apiServerAttribute, restore: restoreSpec, restore_source: restoreSource, backup: backupAttribute },
-  ...{ ...oidc.attributes, ...auditTarget.attributes, window: windowAttribute },
+  api_server: apiServerAttribute,
+  restore: restoreSpec,
+  restore_source: restoreSource,
+  backup: backupAttribute,
+  ...oidc.attributes,
+  ...auditTarget.attributes,
+  window: windowAttribute,
 }).map(([name, attribute]) => [name, forMembers(attribute)]);
 
 export const controlPlaneSchema: Schema = {
@@ -52,7 +57,8 @@ export const controlPlaneSchema: Schema = {
       description: "Number of members: 1, 3 or 5. Default: 3. Members join and leave one at a time.",
     },
     zones: {
-      ...{ type: { list: "string" }, optional: true },
+      type: { list: "string" },
+      optional: true,
       description:
         "Preferred zones of the management cluster, assigned to the members in turn. A member stays in the zone of its volume. Default: spread over all zones.",
     },
@@ -62,11 +68,13 @@ export const controlPlaneSchema: Schema = {
       description: 'CPU and memory of a member: "small" (the default), "medium" or "large".',
     }),
     storage_class: {
-      ...{ type: "string", optional: true },
+      type: "string",
+      optional: true,
       description: "StorageClass of the etcd volumes. Default: the management cluster's default. A change applies to new members.",
     },
     volume_gib: {
-      ...{ type: "number", default: 10 },
+      type: "number",
+      default: 10,
       description: "Size of each etcd volume in GiB. Default: 10. An increase expands the volumes; a decrease is refused.",
     },
     node_selector: rolling({
@@ -79,51 +87,60 @@ export const controlPlaneSchema: Schema = {
     endpoint_name: rolling(text("Host name under which every node reaches the API endpoint.")),
     endpoint_port: { type: "number", default: 6443, description: "Port of the API endpoint. Default: 6443. Updated in place." },
     endpoint_addresses: rolling({
-      ...{ type: { list: "string" }, required: true },
+      type: { list: "string" },
+      required: true,
       description: "IPv4 addresses at which nodes and pods reach the API endpoint.",
     }),
     cert_names: rolling({
-      ...{ type: { list: "string" }, optional: true },
+      type: { list: "string" },
+      optional: true,
       description: "Additional host names and IP addresses for the API server's certificate. Default: none.",
     }),
     pod_ipv4_cidr: text(`CIDR block for pod addresses. ${fixed}`),
     service_ipv4_cidr: text(`CIDR block for Service addresses. ${fixed}`),
     component_flags: rolling({
-      ...{ type: { map: "string" }, optional: true },
+      type: { map: "string" },
+      optional: true,
       description:
         'Extra flags, keyed by component and flag name, such as "kube-apiserver.event-ttl" = "2h". Flags that name paths, URLs or listeners are refused. Default: none.',
     }),
     balancer_detection_seconds: rolling({
-      ...{ type: "number", optional: true },
+      type: "number",
+      optional: true,
       description: "Seconds that a stopping API server keeps serving, less 2; it serves for at least 5. Default: 0.",
     }),
     pki: rolling({ ...text("The `bundle` attribute of `honest_pki`."), sensitive: true }),
     keyring: rolling({ type: "string", optional: true, sensitive: true, description: "The `keyring` attribute of `honest_pki`." }),
     rotation: rolling({ type: "string", optional: true, sensitive: true, description: "The `rotation_set` attribute of `honest_pki`." }),
     born: {
-      ...{ type: "bool", optional: true },
+      type: "bool",
+      optional: true,
       description: "The `born` attribute of `honest_pki`. Once it is true, members with empty volumes cannot bootstrap a cluster.",
     },
     ...certificateAttributes,
     certificate_lifetime: rolling({
-      ...{ type: "string", default: "8760h" },
+      type: "string",
+      default: "8760h",
       description: 'Validity period of the certificates of members and kubelets, such as "90m"; at least 3m. Default: 8760h.',
     }),
     self_heal: {
-      ...{ type: "bool", default: true },
+      type: "bool",
+      default: true,
       description:
         "Whether the members repair an etcd that is out of space. If false, they only report it. Default: true. Updated in place.",
     },
     ...Object.fromEntries(shared),
     move: {
-      ...{ type: "string", optional: true },
+      type: "string",
+      optional: true,
       description:
         'During a migration, "joins" on its target and "leaves" on its source. The members then bootstrap no cluster and are not restarted, and an apply does not wait for them. Default: none. Updated in place.',
     },
     timeouts: timeoutsAttribute(controlPlaneTimeouts),
     id: { type: "string", computed: true, description: "The namespace." },
     revision: {
-      ...{ type: "string", computed: true },
+      type: "string",
+      computed: true,
       description: "Digest of the pod template and keys that all members run. Empty while any member is missing or runs another.",
     },
     running_version: { type: "string", computed: true, description: "The oldest Kubernetes version among the members." },

@@ -96,7 +96,8 @@ export const honestLocalMachine: Resource = {
     }),
 
   async update({ planned, prior }, context): Promise<StateResponse> {
-    const [cluster, id] = [String(planned.cluster), String(planned.id)];
+    const cluster = String(planned.cluster);
+    const id = String(planned.id);
     return change(context, subject(planned), { verb: "update", fallback: timeouts.update, resource: planned }, prior, async (engine) => {
       const must = async () => {
         const found = await inspectMachine(engine, cluster, id);

@@ -40,7 +40,8 @@ function sideProblems(config: ObjectValue, name: "from" | "to"): readonly Diagno
 }
 
 function pairProblems(config: ObjectValue): readonly Diagnostic[] {
-  const [from, to] = [sideOf(config, "from"), sideOf(config, "to")];
+  const from = sideOf(config, "from");
+  const to = sideOf(config, "to");
   if (to.kind === "dedicated" && text(from.kind) !== null && from.kind !== "hosted")
     return [invalid(["to", "kind"], "One of the two places must be hosted. To replace machines, change their settings instead.")];
   const same = ["shard", "port_set"].filter((field) => from[field] === to[field] && (to[field] ?? null) !== null && !isUnknown(to[field]));
@@ -93,7 +94,8 @@ async function letGo({ prior, private: marks }: DeleteRequest, context: Context)
   if (marks.how !== "leave") return { state: null };
   const migration = migrationFrom(prior, context);
   const { cluster, client } = migration;
-  const [call, shared] = [{ signal: context.signal }, clusterRunState(context, accessFrom(prior))];
+  const call = { signal: context.signal };
+  const shared = clusterRunState(context, accessFrom(prior));
   const facts = await readFacts(client, context.signal);
   const lease = facts.ok ? migrationOf(facts.value.lease?.holder) : null;
   const unfinished = facts.ok ? lease?.finished === false : prior.state !== "done";

@@ -23,7 +23,9 @@ const place = (description: string, kinds: string): Attribute => ({
       replicas: { type: "number", optional: true, description: 'For "hosted": the number of members.' },
       port_set: { type: "number", optional: true, description: 'For "hosted": the `port_set` attribute of `honest_hosted_slot`.' },
       access: {
-        ...{ optional: true, sensitive: true, nested: { mode: "single", attributes: accessAttributes } },
+        optional: true,
+        sensitive: true,
+        nested: { mode: "single", attributes: accessAttributes },
         description: 'For "hosted": how to reach the management cluster.',
       },
     },
@@ -45,7 +47,8 @@ export const moveSchema: Schema = {
     to: place("The place that it migrates to. A change starts another migration.", '"dedicated" or "hosted"'),
     boot_stages: bootStageAttribute({ list: "string" }, 'With `to.kind` "dedicated": the `boot_stage` of each machine\'s `honest_boot`'),
     hold: {
-      ...{ type: "bool", default: false },
+      type: "bool",
+      default: false,
       description: "If true, the migration stops when all new members serve, and the old ones stay. Default: false. Updated in place.",
     },
     timeouts: timeoutsAttribute(moveTimeouts),

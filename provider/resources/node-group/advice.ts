@@ -16,7 +16,8 @@ import { groupQuotaWarnings } from "./quotas.js";
 const keyOf = ({ code, path }: Problem): string => JSON.stringify([code, path]);
 
 export function groupAdvice(config: ObjectValue, context: Context): readonly Diagnostic[] {
-  const [name, cluster] = [text(config.name), readHandle(config.cluster)?.spec];
+  const name = text(config.name);
+  const cluster = readHandle(config.cluster)?.spec;
   if (name === null || !cluster) return [];
   const candidate = candidateOf({ ...cluster, node_groups: { [name]: plainInputs(nodeGroupInputs, config) } });
   if (!candidate) return [];

@@ -12,7 +12,9 @@ export const leaveState = (prior: ObjectValue | null, seen: Private): Private =>
 });
 
 export const replaceState = (prior: ObjectValue | null, planned: ObjectValue, seen: Private, machineGone: boolean): Private => {
-  const [vmId, version, number] = [text(planned.vm_id), text(planned.version), Number(planned.etcd_number ?? 0)];
+  const vmId = text(planned.vm_id);
+  const version = text(planned.version);
+  const number = Number(planned.etcd_number ?? 0);
   // Terraform plans a replacement twice. The second call has no prior state but receives the first call's private state, and Delete
   // receives the second result. A tainted resource has neither.
   const first: Private = prior === null ? seen : {};

@@ -10,7 +10,8 @@ const zoneLabel = "topology.kubernetes.io/zone";
 export function zoneChangeRefusal({ prior, proposed, private: seen }: PlanRequest): readonly Diagnostic[] {
   if (prior?.role !== "control-plane" || proposed?.name !== prior.name || proposed === null || seen.complete !== true) return [];
   const name = String(prior.name);
-  const [from, to] = [textMap(prior.labels)[zoneLabel], textMap(proposed.labels)[zoneLabel]];
+  const from = textMap(prior.labels)[zoneLabel];
+  const to = textMap(proposed.labels)[zoneLabel];
   const restoring = Number(proposed.etcd_number ?? 0) > Number(prior.etcd_number ?? 0);
   if (from === undefined || to === undefined || from === to || restoring || isLost(name)) return [];
   return [

@@ -14,12 +14,14 @@ export const stageIn = (value: ObjectValue | null, kind: KeyKind): KeyStage | nu
 
 /** The state that the plan moves to; null if it stays. */
 export function stepOf(prior: ObjectValue | null, planned: ObjectValue, kind: KeyKind): KeyStage | null {
-  const [before, wanted] = [stageIn(prior, kind), stageIn(planned, kind)];
+  const before = stageIn(prior, kind);
+  const wanted = stageIn(planned, kind);
   return before?.number === wanted?.number && before?.state === wanted?.state ? null : wanted;
 }
 
 export function stageProblems(config: ObjectValue, kind: KeyKind): readonly Diagnostic[] {
-  const [name, least] = [keyAttribute[kind], kind === "encryption" ? 0 : 1];
+  const name = keyAttribute[kind];
+  const least = kind === "encryption" ? 0 : 1;
   const given = config[name];
   if (!isObject(given) || hasUnknown(given)) return [];
   const { number, state } = given;
@@ -41,7 +43,8 @@ function whyNot(prior: ObjectValue | null, proposed: ObjectValue, kind: KeyKind)
   const given = proposed[keyAttribute[kind]] ?? null;
   if (hasUnknown(isObject(given) ? [given.number ?? null, given.state ?? null] : given))
     return `${field} is unknown until apply. Set its number and state to values that the plan knows`;
-  const [before, wanted] = [stageIn(prior, kind), stageIn(proposed, kind)];
+  const before = stageIn(prior, kind);
+  const wanted = stageIn(proposed, kind);
   if (prior === null)
     return wanted === null || wanted.state === "retire"
       ? null
@@ -51,7 +54,8 @@ function whyNot(prior: ObjectValue | null, proposed: ObjectValue, kind: KeyKind)
   if (kind === "encryption" && before === null && wanted !== null && (wanted.number !== 1 || wanted.state !== "create"))
     return `an existing cluster turns encryption on in three steps, so that every API server can read what another writes. Begin with ${field} = ${formatRotation({ number: 1, state: "create" })}`;
   const rotation = (stage: KeyStage | null): KeyStage | null => (stage?.number ? stage : null);
-  const [from, to] = [rotation(before), rotation(wanted)];
+  const from = rotation(before);
+  const to = rotation(wanted);
   const instead = nextInstead(from, to);
   if (instead === undefined) return null;
   const was = from === null ? "no rotation has been applied yet" : `the last applied value is ${formatRotation(from)}`;

@@ -47,14 +47,17 @@ const attributes: Readonly<Record<string, Attribute>> = {
           '"create" generates the key. "promote" puts it first in `sa_pub`. "retire" checks the cluster for old tokens and removes the old key.',
         ),
         retire_after: {
-          ...{ type: "string", optional: true },
+          type: "string",
+          optional: true,
           description: `How long after the last promoted control plane node has booted "retire" is refused. Default: "${retireAfter}".`,
         },
       },
     },
   },
   keyring: {
-    ...{ type: "string", computed: true, sensitive: true },
+    type: "string",
+    computed: true,
+    sensitive: true,
     description:
       "The encryption keys, retired ones included, and rotated service account keys as JSON, for `honest_boot`. Null if there are none.",
   },

@@ -229,7 +229,8 @@ const unguarded: Resource = {
 
   async plan({ prior, proposed, private: held }, { clock }) {
     if (proposed === null) return { planned: proposed };
-    const [cluster, wanted] = [text(proposed.cluster), rotationOf(proposed.rotation)];
+    const cluster = text(proposed.cluster);
+    const wanted = rotationOf(proposed.rotation);
     if (hasUnknown(proposed.rotation ?? null)) return { planned: prior ?? proposed, diagnostics: [rotationUnknown(cluster)] };
     if (prior === null || replacingChanges(prior, proposed).length > 0) {
       const replacement = prior === null ? [] : replacementDiagnostics(prior, proposed);

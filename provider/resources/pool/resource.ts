@@ -108,7 +108,10 @@ async function remove({ prior, private: held }: DeleteRequest, context: Context,
   };
   const result = await removePool({
     ...optionsFor(prior, "delete", context),
-    ...{ client: clusterClient(context, accessFrom(prior)), cloud: machines, group, drainTimeoutMs: drainTimeoutSecOf(prior) * 1000 },
+    client: clusterClient(context, accessFrom(prior)),
+    cloud: machines,
+    group,
+    drainTimeoutMs: drainTimeoutSecOf(prior) * 1000,
     withoutApi: shared.tornDown || isLost(name) || (await wasNeverUsed()),
   });
   if (!result.removed) return { state: prior, diagnostics: [removalError(prior, result)] };

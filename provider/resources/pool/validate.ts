@@ -19,7 +19,8 @@ const ranges: readonly (readonly [name: string, least: number, most: number])[] 
 ];
 
 export function validatePool(config: ObjectValue): readonly Diagnostic[] {
-  const [cloud, role] = [text(config.cloud), isObject(config.spec) ? text(config.spec.role) : null];
+  const cloud = text(config.cloud);
+  const role = isObject(config.spec) ? text(config.spec.role) : null;
   return [
     ...validateBoot(config),
     ...ranges.flatMap(([name, least, most]) => {

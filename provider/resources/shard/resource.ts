@@ -46,7 +46,9 @@ const failedError = (shard: ObjectValue, verb: string, failure: Failure): Diagno
   error("shard-failed", `Cannot ${verb} shard ${shard.name}`, `${capital(describeFailure(failure))}. The next run continues from here.`);
 
 async function apply({ prior, planned }: ApplyRequest, context: Context, verb: "create" | "update"): Promise<StateResponse> {
-  const [client, name, call] = [clusterClient(context, accessFrom(planned)), String(planned.name), { signal: context.signal }];
+  const client = clusterClient(context, accessFrom(planned));
+  const name = String(planned.name);
+  const call = { signal: context.signal };
   const attempt = async (): Promise<Outcome<PollResult<readonly Diagnostic[]>>> => {
     const [stored, port] = await Promise.all([readShard(client, name, call), readApiPort(client, call)]);
     if (!port.ok) return port;
@@ -109,8 +111,10 @@ export const honestShard: Resource = {
   update: (request, context) => apply(request, context, "update"),
 
   async read({ state }, context) {
-    const [access, name] = [accessFrom(state), String(state.name)];
-    const [client, call] = [clusterClient(context, access), { signal: context.signal, timeoutMs: 5_000 }];
+    const access = accessFrom(state);
+    const name = String(state.name);
+    const client = clusterClient(context, access);
+    const call = { signal: context.signal, timeoutMs: 5_000 };
     const stored = await readShard(client, name, call);
     if (!stored.ok && stored.failure.kind !== "status")
       return { state, diagnostics: [managementUnreadable(name, access.endpoint, stored.failure)] };
@@ -125,7 +129,8 @@ export const honestShard: Resource = {
   },
 
   async delete({ prior }, context) {
-    const [client, name] = [clusterClient(context, accessFrom(prior)), String(prior.name)];
+    const client = clusterClient(context, accessFrom(prior));
+    const name = String(prior.name);
     const refused = await tenantsRefusal(hostOf(prior), "apply", context);
     if (refused.length > 0) return { state: prior, diagnostics: refused };
     if (isLost(name)) {

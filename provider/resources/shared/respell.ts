@@ -64,7 +64,8 @@ export function respelled(resource: Resource, { canonical, comparable = (value) 
     ...resource,
     ...(validate && !validatesAsWritten ? { validate: ({ config }, context) => validate({ config: canonical(config) }, context) } : {}),
     async plan(request, context) {
-      const [prior, config] = [orNull(request.prior), orNull(request.config)];
+      const prior = orNull(request.prior);
+      const config = orNull(request.config);
       const means = (value: ObjectValue | null): Value => value && comparable(value);
       const kept = withPriorSpellings(schema.attributes, [request.config, request.prior, means(config), means(prior)]) as typeof config;
       const given = kept === request.config ? config : orNull(kept);

@@ -49,6 +49,13 @@ export interface ClusterRunState extends RunState {
 }
 export const clusterRunState = (context: Context, access: Access): ClusterRunState =>
   context.once<ClusterRunState>(`cluster/marks/${accessKey(access)}`, () => ({
-    ...{ tornDown: false, complete: false, restoring: false, mayDeferJoin: false },
-    ...{ pendingNodes: new Map(), goingDown: new Set(), wouldBootstrap: new Set(), restoredAgain: new Set(), pendingPools: new Map() },
+    tornDown: false,
+    complete: false,
+    restoring: false,
+    mayDeferJoin: false,
+    pendingNodes: new Map(),
+    goingDown: new Set(),
+    wouldBootstrap: new Set(),
+    restoredAgain: new Set(),
+    pendingPools: new Map(),
   }));

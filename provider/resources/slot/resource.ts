@@ -43,10 +43,13 @@ const failedError = (slot: ObjectValue, verb: string, failure: Failure, hint = "
 
 /** What the shard would refuse, found before any machine is created. The apply checks again, and reports what a plan cannot know. */
 async function plannedRefusal(slot: ObjectValue, context: Context): Promise<readonly Diagnostic[]> {
-  const [shard, cluster, version] = [text(slot.shard), text(slot.cluster), text(slot.version)];
+  const shard = text(slot.shard);
+  const cluster = text(slot.cluster);
+  const version = text(slot.version);
   if (shard === null || cluster === null || version === null || !isWholeAccess(slot.access)) return [];
   if (changingShards(context).has(shard) || leavingTenants(context).size > 0) return [];
-  const [client, call] = [clusterClient(context, accessFrom(slot)), { signal: context.signal, timeoutMs: 5_000 }];
+  const client = clusterClient(context, accessFrom(slot));
+  const call = { signal: context.signal, timeoutMs: 5_000 };
   const [settings, claims] = await Promise.all([readShard(client, shard, call), listClaims(client, shard, call)]);
   if (!settings.ok || !claims.ok) return [];
   const refusal = refusalOf(settings.value, claims.value, { cluster, version, uid: text(slot.uid), kitVersion });
@@ -56,9 +59,12 @@ async function plannedRefusal(slot: ObjectValue, context: Context): Promise<read
 }
 
 async function occupy({ prior, planned }: ApplyRequest, context: Context, verb: "create" | "update"): Promise<StateResponse> {
-  const [client, call] = [clusterClient(context, accessFrom(planned)), { signal: context.signal }];
-  const [shard, tenant] = [String(planned.shard), tenantOf(planned)];
-  const [before, now] = [sizeOf(prior ?? planned), sizeOf(planned)];
+  const client = clusterClient(context, accessFrom(planned));
+  const call = { signal: context.signal };
+  const shard = String(planned.shard);
+  const tenant = tenantOf(planned);
+  const before = sizeOf(prior ?? planned);
+  const now = sizeOf(planned);
   const quotaSize = memberSizes[before].memoryMib > memberSizes[now].memoryMib ? before : now;
   let held: ObjectValue | null = prior;
   const attempt = async (): Promise<Outcome<PollResult<StateResponse>>> => {
@@ -88,8 +94,10 @@ async function occupy({ prior, planned }: ApplyRequest, context: Context, verb: 
 
 /** A slot is never reported as deleted: creating it again would start a new, empty cluster in the old one's place. */
 async function read({ state, private: seen }: ReadRequest, context: Context): Promise<StateResponse> {
-  const [access, claim] = [accessFrom(state), claimOf(state)];
-  const [client, call] = [clusterClient(context, access), { signal: context.signal, timeoutMs: 5_000 }];
+  const access = accessFrom(state);
+  const claim = claimOf(state);
+  const client = clusterClient(context, access);
+  const call = { signal: context.signal, timeoutMs: 5_000 };
   const unreadable = (failure: Failure) => ({
     state,
     private: seen,
@@ -132,7 +140,8 @@ export const honestHostedSlot: Resource = {
     }
     if (proposed === prior && prior.in_sync === true) return { planned: prior, private: seen };
     const diagnostics = await plannedRefusal(proposed, context);
-    const [shard, cluster] = [text(proposed.shard), text(proposed.cluster)];
+    const shard = text(proposed.shard);
+    const cluster = text(proposed.cluster);
     const namespace = shard === null || cluster === null ? null : hostedNamespace(shard, cluster);
     const named = { ...proposed, ...(namespace === null ? {} : { id: namespace, namespace }) };
     if (prior === null) return { planned: named, diagnostics };
@@ -153,7 +162,8 @@ export const honestHostedSlot: Resource = {
   read,
 
   async delete({ prior, private: marks }, context) {
-    const [client, claim] = [clusterClient(context, accessFrom(prior)), claimOf(prior)];
+    const client = clusterClient(context, accessFrom(prior));
+    const claim = claimOf(prior);
     if (isLost(claim.shard)) {
       const detail = `${lostVariable} declared shard ${claim.shard} lost, so namespace ${claim.namespace} and its volumes were not deleted.`;
       return { state: null, diagnostics: [warning("slot-left", `The slot of cluster ${claim.cluster} was not freed`, detail)] };

@@ -30,7 +30,8 @@ function filled({ template, values, secrets }: ResolvedSpec, withValues: boolean
   const spec = structuredClone(template);
   for (const pointer of [...values.keys(), ...secrets]) {
     const path = pathOf(pointer);
-    const [parent, key] = [valueAt(spec, path.slice(0, -1)), path.at(-1)];
+    const parent = valueAt(spec, path.slice(0, -1));
+    const key = path.at(-1);
     const value = withValues ? values.get(pointer) : undefined;
     if (typeof parent === "object" && parent !== null && key !== undefined && Object.hasOwn(parent, key))
       Object.defineProperty(parent, key, { value: value === undefined ? markAt(path) : value });

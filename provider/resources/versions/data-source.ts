@@ -10,7 +10,8 @@ import { text } from "../shared/decode.js";
 const names = Object.keys(releaseChannels);
 
 function argumentsOf(config: ObjectValue): { readonly channel: string | null; readonly current: string | null } {
-  const [channel, current] = [text(config.release_channel), text(config.current_version)];
+  const channel = text(config.release_channel);
+  const current = text(config.current_version);
   return { channel: channel === null ? null : choice(names)(channel), current: current === null ? null : kubernetesVersion(current) };
 }
 

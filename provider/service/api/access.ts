@@ -49,7 +49,10 @@ export const inProject = (action: Action): Access<InProject> => ({
     await audited(exchange, event, () => authorize(principal, action));
     const token = exchange.header("idempotency-key");
     return {
-      ...{ identity, principal, project, scope: new Scope(service.db, caller) },
+      identity,
+      principal,
+      project,
+      scope: new Scope(service.db, caller),
       change<Result extends Json>(target: string, input: unknown, work: (change: Change) => Promise<Result>) {
         const idempotency = token ? { idempotency: { field: "Idempotency-Key", token, input: { input } } } : {};
         return transact(service.db, caller, { action, operation, target, requestId, ...idempotency }, work) as Promise<Result>;

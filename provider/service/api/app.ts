@@ -31,8 +31,15 @@ export function apiRoutes(service: Service, findKey: FindKey, limits: Limits, st
     open.add(end);
     outgoing.once("close", () => open.delete(end) && end());
     const exchange: Exchange = {
-      ...{ service, limits, requestId, responseHeaders, signal: ended.signal },
-      ...{ operation: route.id, method: route.method, findKey, cookie: getCookie(http, sessionCookie) },
+      service,
+      limits,
+      requestId,
+      responseHeaders,
+      signal: ended.signal,
+      operation: route.id,
+      method: route.method,
+      findKey,
+      cookie: getCookie(http, sessionCookie),
       header: (name) => http.req.header(name),
     };
     const inPath = http.req.param();
@@ -55,10 +62,13 @@ export function apiRoutes(service: Service, findKey: FindKey, limits: Limits, st
 
   const handler =
     (operation: string, work: (http: Http, requestId: string, headers: Headers) => Promise<Response>) => async (http: Http) => {
-      const [requestId, begun, address] = [randomUUID(), performance.now(), http.env.incoming.socket.remoteAddress ?? ""];
+      const requestId = randomUUID();
+      const begun = performance.now();
+      const address = http.env.incoming.socket.remoteAddress ?? "";
       const headers = new Headers({ "x-request-id": requestId, "cache-control": "no-store", "x-content-type-options": "nosniff" });
       const observed = (response: Response, more: object = {}): Response => {
-        const [{ status }, ms] = [response, performance.now() - begun];
+        const { status } = response;
+        const ms = performance.now() - begun;
         service.metrics.requests.observe({ operation: `v1:${operation}`, status }, ms / 1_000);
         // Reads that succeed and floods would drown the log; the metrics count them.
         if (status !== 429 && (status !== 200 || http.req.method !== "GET"))
@@ -102,7 +112,8 @@ export function apiRoutes(service: Service, findKey: FindKey, limits: Limits, st
   });
   const all: readonly AnyRoute[] = routes;
   for (const path of new Set(all.map((one) => one.path))) {
-    const [here, pattern] = [all.filter((one) => one.path === path), path.replace(/\{(\w+)\}/g, ":$1")];
+    const here = all.filter((one) => one.path === path);
+    const pattern = path.replace(/\{(\w+)\}/g, ":$1");
     for (const one of here)
       app.on(
         one.method,

@@ -6,7 +6,8 @@ import { EnvHttpProxyAgent, fetch, type RequestInit } from "undici";
 import type { IssuerHost } from "../core/project.js";
 import { hostOf, type Issuer } from "../tenancy/issuers.js";
 
-const [timeoutSeconds, mostBytes] = [10, 1_048_576];
+const timeoutSeconds = 10;
+const mostBytes = 1_048_576;
 
 const fetchFrom =
   (hosts: readonly IssuerHost[]) =>
@@ -38,13 +39,15 @@ async function discover({ url, client_id: clientId, hosts }: Issuer): Promise<Di
 }
 
 /** Anyone can start a sign-in, so a failure is remembered too. */
-const [keptMs, failureKeptMs] = [600_000, 10_000];
+const keptMs = 600_000;
+const failureKeptMs = 10_000;
 
 export class IssuerClients {
   private readonly known = new Map<string, { readonly version: string; until: number; readonly found: Promise<Discovered> }>();
 
   discovered(issuer: Issuer): Promise<Discovered> {
-    const [cached, version] = [this.known.get(issuer.id), JSON.stringify(issuer.hosts)];
+    const cached = this.known.get(issuer.id);
+    const version = JSON.stringify(issuer.hosts);
     if (cached?.version === version && cached.until > Date.now()) return cached.found;
     for (const [id, { until }] of this.known) if (until <= Date.now()) this.known.delete(id);
     const entry = { version, until: Date.now() + keptMs, found: discover(issuer) };

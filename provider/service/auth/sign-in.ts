@@ -45,7 +45,9 @@ const failed = (issuer: Issuer, client?: oidc.Configuration) => (cause: unknown)
 };
 
 export async function beginSignIn(clients: IssuerClients, issuer: Issuer, redirect: string, terminal: Terminal | undefined) {
-  const [verifier, state, nonce] = [oidc.randomPKCECodeVerifier(), oidc.randomState(), oidc.randomNonce()];
+  const verifier = oidc.randomPKCECodeVerifier();
+  const state = oidc.randomState();
+  const nonce = oidc.randomNonce();
   const challenge = await oidc.calculatePKCECodeChallenge(verifier);
   const urlOf = (client: oidc.Configuration): URL => {
     const scope = scopeOf(client, issuer);

@@ -50,7 +50,8 @@ export const redeemCode = ({ db, vault, region }: Service, { code, verifier, pro
         names ? `Choose a project with --project. You have a role in: ${names}.` : "You have a role in no project.",
       );
     }
-    const [expiresAt, arn] = [new Date(Date.now() + sessionSeconds * 1_000), principalArn(caller.principal)];
+    const expiresAt = new Date(Date.now() + sessionSeconds * 1_000);
+    const arn = principalArn(caller.principal);
     const { id, secret, sessionToken } = await createKey(tx, vault, caller.principal, expiresAt);
     await audit(tx, { projectId: caller.project.id, actor: arn, operation: "CreateAccessKey", target: id, requestId });
     return { id, secret, session_token: sessionToken, expires_at: expiresAt.toISOString(), arn, role: caller.principal.role, region };

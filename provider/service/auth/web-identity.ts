@@ -78,6 +78,8 @@ export async function assumeWithToken(
   return {
     Credentials: { AccessKeyId: id, SecretAccessKey: secret, SessionToken: sessionToken, Expiration: expiresAt.toISOString() },
     AssumedRoleUser: { Arn: arn, AssumedRoleId: account.id },
-    ...{ SubjectFromWebIdentityToken: subject, Provider: issuer.url, Audience: issuer.client_id },
+    SubjectFromWebIdentityToken: subject,
+    Provider: issuer.url,
+    Audience: issuer.client_id,
   };
 }

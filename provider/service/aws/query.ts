@@ -30,14 +30,20 @@ const serviceAccounts = async ({ service, key }: QueryCall) =>
   (await new Scope(service.db, key).principals()).filter(({ kind }) => kind === "service-account");
 
 const roleView = (account: Principal & { readonly createdAt: Date }): Json => ({
-  ...{ Path: "/", RoleName: account.name, RoleId: account.id, Arn: principalArn(account), CreateDate: account.createdAt.toISOString() },
-  ...{ Description: `Service account with the role ${account.role}`, MaxSessionDuration: 43_200 },
+  Path: "/",
+  RoleName: account.name,
+  RoleId: account.id,
+  Arn: principalArn(account),
+  CreateDate: account.createdAt.toISOString(),
+  Description: `Service account with the role ${account.role}`,
+  MaxSessionDuration: 43_200,
   AssumeRolePolicyDocument: encodeURIComponent('{"Version":"2012-10-17","Statement":[]}'),
 });
 
 /** The parameters that AssumeRole and AssumeRoleWithWebIdentity share. */
 export function roleRequest(form: URLSearchParams): { readonly arn: string; readonly seconds: number } {
-  const [arn, seconds] = [form.get("RoleArn") ?? "", Number(form.get("DurationSeconds") ?? 3_600)];
+  const arn = form.get("RoleArn") ?? "";
+  const seconds = Number(form.get("DurationSeconds") ?? 3_600);
   if (!(Number.isInteger(seconds) && seconds >= 900 && seconds <= 43_200)) throw validation("DurationSeconds: allowed are 900 to 43200.");
   if ([...form.keys()].some((name) => name.startsWith("Policy"))) throw validation("Policy: session policies are not supported.");
   return { arn, seconds };
@@ -107,7 +113,11 @@ export const queryServices: Readonly<Record<string, Readonly<Record<string, Quer
     }),
     DescribeSubnets: reading(({ form, key }) => {
       const subnets = key.project.settings.zones.map((zone) => ({
-        ...{ subnetId: subnetId(zone), vpcId: vpcId(key.project.id), ownerId: key.project.id, state, availabilityZone: zone },
+        subnetId: subnetId(zone),
+        vpcId: vpcId(key.project.id),
+        ownerId: key.project.id,
+        state,
+        availabilityZone: zone,
         cidrBlock: objectAt(objectAt(networkOf(key), "subnets"), zone).cidr ?? networkOf(key).cidr,
       }));
       const filters = { "subnet-id": "subnetId", "vpc-id": "vpcId", "availability-zone": "availabilityZone", state: "state" };
@@ -115,7 +125,11 @@ export const queryServices: Readonly<Record<string, Readonly<Record<string, Quer
     }),
     DescribeAvailabilityZones: reading(({ form, key, service }) => {
       const zones = key.project.settings.zones.map((zone) => ({
-        ...{ zoneName: zone, zoneId: zone, zoneState: state, regionName: service.region, groupName: service.region },
+        zoneName: zone,
+        zoneId: zone,
+        zoneState: state,
+        regionName: service.region,
+        groupName: service.region,
         optInStatus: "opt-in-not-required",
       }));
       const filters = { "zone-name": "zoneName", state: "zoneState", "opt-in-status": "optInStatus" };

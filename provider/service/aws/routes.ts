@@ -72,7 +72,8 @@ export function awsRoutes(service: Service, verifier: Verifier, limits: Limits, 
 
   async function query(request: RawRequest, key: KnownKey, exchange: Exchange): Promise<string> {
     const form = new URLSearchParams(Buffer.from(request.body).toString());
-    const [offered, name] = [queryServices[exchange.api] ?? {}, form.get("Action") ?? ""];
+    const offered = queryServices[exchange.api] ?? {};
+    const name = form.get("Action") ?? "";
     const operation = Object.hasOwn(offered, name) ? offered[name] : undefined;
     await limits.request(key.project, !operation || operation.action === "read" ? "reads" : "writes");
     if (!operation)
@@ -113,10 +114,12 @@ export function awsRoutes(service: Service, verifier: Verifier, limits: Limits, 
 
   const handler = (name?: keyof Inputs) => async (http: Http) => {
     const exchange: Exchange = { requestId: randomUUID(), operation: name ?? "unknown", api: "eks" };
-    const [{ requestId }, begun] = [exchange, performance.now()];
+    const { requestId } = exchange;
+    const begun = performance.now();
     const address = http.env.incoming.socket.remoteAddress ?? "";
     const respond = (status: number, body: string, more: Json = {}, headers: Readonly<Record<string, string>> = {}): Response => {
-      const [{ operation, key, api }, ms] = [exchange, performance.now() - begun];
+      const { operation, key, api } = exchange;
+      const ms = performance.now() - begun;
       metrics.requests.observe({ operation, status }, ms / 1_000);
       // Reads that succeed and floods would drown the log; the metrics count them.
       if (status !== 429 && (status !== 200 || http.req.method !== "GET")) {

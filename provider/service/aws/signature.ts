@@ -81,7 +81,8 @@ export function claimInHeaders(request: RawRequest): Claim {
     );
   const [, credential, signedHeaders, signature] =
     /^AWS4-HMAC-SHA256 +Credential=([^, ]+), *SignedHeaders=([^, ]+), *Signature=([^, ]+)$/.exec(authorization) ?? [];
-  const [date, sessionToken] = [headerOf(request, "x-amz-date"), headerOf(request, "x-amz-security-token")];
+  const date = headerOf(request, "x-amz-date");
+  const sessionToken = headerOf(request, "x-amz-security-token");
   return claimOf({ credential, signedHeaders, signature, date, sessionToken });
 }
 
@@ -107,7 +108,11 @@ export async function verify(request: RawRequest, claim: Claim, verifier: Verifi
   const credentials = { accessKeyId: key.id, secretAccessKey: key.secret, ...(key.sessionToken ? { sessionToken: key.sessionToken } : {}) };
   const signer = new SignatureV4({ credentials, region: claim.region, service: claim.service, sha256: Sha256, applyChecksum: false });
   const unsigned = {
-    ...{ method: request.method, protocol: "https:", hostname: "", path: request.path, body: request.body },
+    method: request.method,
+    protocol: "https:",
+    hostname: "",
+    path: request.path,
+    body: request.body,
     query: Object.fromEntries([...new Set(request.query.keys())].map((name) => [name, request.query.getAll(name)])),
     headers: Object.fromEntries(claim.signedHeaders.map((name) => [name, headerOf(request, name) ?? ""])),
   };

@@ -20,8 +20,11 @@ export async function verifyToken(token: string, clusterName: string, verifier: 
     throw malformed("a parameter is unknown or repeated");
   const value = (name: string): string | undefined => query.get(`X-Amz-${name}`) ?? undefined;
   const claim = claimOf({
-    ...{ credential: value("Credential"), date: value("Date"), signedHeaders: value("SignedHeaders") },
-    ...{ signature: value("Signature"), sessionToken: value("Security-Token") },
+    credential: value("Credential"),
+    date: value("Date"),
+    signedHeaders: value("SignedHeaders"),
+    signature: value("Signature"),
+    sessionToken: value("Security-Token"),
   });
   const expires = value("Expires") ?? "";
   if (query.get("Action") !== "GetCallerIdentity" || claim.service !== "sts" || !/^\d{1,3}$/.test(expires))

@@ -22,7 +22,8 @@ export async function recordUsage(tx: Database, owner: UsageOwner, items: readon
     .where("cluster_id", "=", cluster_id)
     .where("ended_at", "is", null)
     .execute();
-  const [known, wanted] = [new Set(open.map(keyOf)), new Map(items.map((item) => [keyOf(item), item]))];
+  const known = new Set(open.map(keyOf));
+  const wanted = new Map(items.map((item) => [keyOf(item), item]));
   const ended = open.filter((row) => !wanted.has(keyOf(row))).map(({ id }) => id);
   if (ended.length > 0) await tx.updateTable("usage_intervals").set({ ended_at: now }).where("id", "in", ended).execute();
   for (const [key, { resourceId: resource_id, tags, ...item }] of wanted)

@@ -13,7 +13,8 @@ import type { InvoiceSummary } from "../store/tenancy-tables.js";
 import { type Billing, readBilling } from "./prices.js";
 import { monthUsage } from "./usage.js";
 
-const [pack, unpack] = [promisify(gzip), promisify(gunzip)];
+const pack = promisify(gzip);
+const unpack = promisify(gunzip);
 
 /** A month closes this long after its end, so that the last hours of hosted control planes have arrived. */
 const graceMs = 48 * hourMs;
@@ -39,10 +40,16 @@ function summaryOf(charges: readonly Charge[], currency: string): InvoiceSummary
   const total = lines.reduce((sum, { cost }) => sum + cost, 0n);
   const places = new Intl.NumberFormat("en", { style: "currency", currency }).resolvedOptions().maximumFractionDigits ?? 2;
   return {
-    ...{ currency, total: formatDecimal(total), amount_due: formatDecimal(roundDecimal(total, places), places) },
+    currency,
+    total: formatDecimal(total),
+    amount_due: formatDecimal(roundDecimal(total, places), places),
     lines: lines.map(({ first: { resource, meter }, quantity, cost }) => ({
-      ...{ project: resource.subAccount?.name ?? "", meter: meter.id, description: meter.description, unit: meter.unit },
-      ...{ quantity: formatDecimal(quantity), cost: formatDecimal(cost) },
+      project: resource.subAccount?.name ?? "",
+      meter: meter.id,
+      description: meter.description,
+      unit: meter.unit,
+      quantity: formatDecimal(quantity),
+      cost: formatDecimal(cost),
     })),
   };
 }

@@ -39,7 +39,10 @@ export const flatMeters = {
 
 export const meterOf = (id: string): Meter =>
   Object.values(flatMeters).find((meter) => meter.id === id) ?? {
-    ...{ id, unit: "Hours", service: "Machines", category: ["Compute", "Virtual Machines"] },
+    id,
+    unit: "Hours",
+    service: "Machines",
+    category: ["Compute", "Virtual Machines"],
     description: `${id.startsWith(spotMeter) ? "Spot machine" : "Machine"} ${id.slice(id.indexOf("/") + 1)}`,
   };
 
@@ -66,7 +69,9 @@ function ownVolumes({ root_block_device: root, ebs_block_device: ebs, block_devi
 }
 
 function metersOf(type: string, attributes: Json, spot: boolean): readonly (readonly [meter: string, quantity: number])[] {
-  const [machine, volume, flat] = [machineTypes[type], volumeTypes[type], pricedTypes[type]];
+  const machine = machineTypes[type];
+  const volume = volumeTypes[type];
+  const flat = pricedTypes[type];
   if (volume) return [[flatMeters.disks.id, Number(attributes[volume] ?? 0)]];
   if (!machine) return flat ? [[flatMeters[flat].id, 1]] : [];
   return [

@@ -46,7 +46,10 @@ export async function pricingAt(db: Database, now: Date): Promise<Json | null> {
   const { disks, ...flat } = flatMeters;
   const volume = prices.get(disks.id);
   return {
-    ...{ currency: list.currency, period: "hour", machines: byType(machineMeter), spot_machines: byType(spotMeter) },
+    currency: list.currency,
+    period: "hour",
+    machines: byType(machineMeter),
+    spot_machines: byType(spotMeter),
     // A spec prices volumes by the month and by type. These are the default types of all clouds.
     disks: volume === undefined ? {} : Object.fromEntries(["default", "gp2", "gp3"].map((type) => [type, volume * 730])),
     ...Object.fromEntries(Object.entries(flat).flatMap(([field, { id }]) => (prices.has(id) ? [[field, prices.get(id)]] : []))),

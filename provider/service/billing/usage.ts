@@ -51,8 +51,13 @@ async function intervalRecords(db: Database, projects: ReadonlyMap<string, Named
   return rows.flatMap((row) => {
     const meter = meterOf(row.meter);
     const resource: ClusterResource = {
-      ...{ id: `${row.cluster_id}/${row.object}`, name: row.name, type: meter.service === "Machines" ? "Machine" : meter.description },
-      ...{ account, subAccount: projects.get(row.project_id) as Named, tags: row.tags, cluster: row.cluster_name },
+      id: `${row.cluster_id}/${row.object}`,
+      name: row.name,
+      type: meter.service === "Machines" ? "Machine" : meter.description,
+      account,
+      subAccount: projects.get(row.project_id) as Named,
+      tags: row.tags,
+      cluster: row.cluster_name,
     };
     return spans.flatMap(({ start, end }): readonly UsageRecord[] => {
       const ms = Math.min(end, (row.ended_at ?? now).getTime()) - Math.max(start, row.started_at.getTime());
@@ -86,7 +91,8 @@ export async function monthUsage(db: Database, selection: Selection, lists: read
   // FOCUS wants a string, and readers of CSV take twelve digits for a number.
   const projects = new Map(all.filter(({ id }) => id === (projectId ?? id)).map(({ id, name }) => [id, { id: `project-${id}`, name }]));
   if (projects.size === 0) return { records: [], charges: [], unpriced: [] };
-  const [daily, hourly] = [await intervalRecords(db, projects, selection, lists), await meterRecords(db, projects, selection)];
+  const daily = await intervalRecords(db, projects, selection, lists);
+  const hourly = await meterRecords(db, projects, selection);
   const hasPrice = ({ meter, hour }: UsageRecord): boolean | undefined => priceListAt(lists, hour)?.prices.has(meter.id);
   const charged = (records: readonly UsageRecord[]): Charge[] => [
     ...chargesOf([{ records: records.filter(hasPrice), pricing: lists }], month),

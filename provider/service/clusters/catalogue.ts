@@ -18,7 +18,8 @@ export function offeredAddons(kubernetes: string): readonly OfferedAddon[] {
     return { name, namespace: "kube-system", versions: [version], defaultVersion: version };
   });
   const listed = catalogueNames.flatMap((name) => {
-    const [found, defaultVersion] = [findRelease(name, undefined, kubernetes), defaultAddonVersion(name, kubernetes)];
+    const found = findRelease(name, undefined, kubernetes);
+    const defaultVersion = defaultAddonVersion(name, kubernetes);
     if (!found.ok || found.release.podNetwork || !defaultVersion) return [];
     return [{ name, namespace: found.release.namespace, versions: listedVersions(name), defaultVersion }];
   });

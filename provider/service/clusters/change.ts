@@ -87,8 +87,18 @@ export class Change extends Scope {
     return this.db
       .insertInto("resources")
       .values({
-        ...{ id, project_id: this.project.id, cluster_id: clusterId, kind, name, slug, config: text, tags: JSON.stringify(tags) },
-        ...{ applied: runs ? null : text, status: runs ? "CREATING" : "ACTIVE", generation: runs ? 1 : 0, settled_generation: 0 },
+        id,
+        project_id: this.project.id,
+        cluster_id: clusterId,
+        kind,
+        name,
+        slug,
+        config: text,
+        tags: JSON.stringify(tags),
+        applied: runs ? null : text,
+        status: runs ? "CREATING" : "ACTIVE",
+        generation: runs ? 1 : 0,
+        settled_generation: 0,
       })
       .returningAll()
       .executeTakeFirstOrThrow();

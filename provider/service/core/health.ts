@@ -31,7 +31,8 @@ export function healthAfter(resource: Resource, seen: Observation): Health | nul
     return own ? { nodes: [], ...resource.health, issues: [issue] } : (resource.health ?? null);
   }
   const nodes = seen.nodes.flatMap(({ group, ...node }) => (group === (own ? null : resource.slug) ? [node] : []));
-  const [ready, wanted] = [nodes.filter((node) => node.ready).length, wantedNodes(resource)];
+  const ready = nodes.filter((node) => node.ready).length;
+  const wanted = wantedNodes(resource);
   const found = { nodes, ...(own ? { snapshots: seen.snapshots } : {}) };
   // During a change, nodes come and go by design.
   if (ready >= wanted || !atRest(resource)) return { ...found, issues: [] };

@@ -14,7 +14,8 @@ export const isDetached = (cluster: Resource): boolean => cluster.config.recorde
 export const followsChannel = (cluster: Resource): boolean => objectAt(cluster.config.spec, "upgrade_policy").release_channel != null;
 
 export function isOlderPatch(version: string, than: string): boolean {
-  const [a, b] = [parseVersion(version), parseVersion(than)];
+  const a = parseVersion(version);
+  const b = parseVersion(than);
   return a !== null && b !== null && a.major === b.major && a.minor === b.minor && a.patch < b.patch;
 }
 

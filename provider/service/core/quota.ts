@@ -71,8 +71,12 @@ export function footprintOf(resources: readonly Counted[], sizes: Sizes): Footpr
 }
 
 const units: Readonly<Record<keyof Quota, string>> = {
-  ...{ clusters: "clusters", machines: "machines", cpus: "CPUs" },
-  ...{ memory_gib: "GiB of memory", disk_gib: "GiB of disks", addresses: "addresses" },
+  clusters: "clusters",
+  machines: "machines",
+  cpus: "CPUs",
+  memory_gib: "GiB of memory",
+  disk_gib: "GiB of disks",
+  addresses: "addresses",
 };
 
 /** Only growth is refused, so that an owner above a lowered quota can still shrink. */

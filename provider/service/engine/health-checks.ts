@@ -88,7 +88,8 @@ async function check(schedules: Schedules, known: Known, clusterId: string, at: 
   let healthy = true;
   for (const resource of withMachines([cluster, ...parts])) {
     const health = healthAfter(resource, seen);
-    const [before, now] = [resource.health?.issues ?? [], health?.issues ?? []];
+    const before = resource.health?.issues ?? [];
+    const now = health?.issues ?? [];
     healthy &&= now.length === 0;
     if (isDeepStrictEqual(health, resource.health)) continue;
     const same = db.updateTable("resources").where("id", "=", resource.id).where("settled_generation", "=", resource.settled_generation);

@@ -12,7 +12,9 @@ export interface Holding {
 }
 
 export function hold(db: Database, lease: Lease, seconds: number, shutdown: AbortSignal): Holding {
-  const [stop, giveUp, released] = [new AbortController(), new AbortController(), new AbortController()];
+  const stop = new AbortController();
+  const giveUp = new AbortController();
+  const released = new AbortController();
   const interrupt = (): void => stop.abort(shutdown.reason);
   if (shutdown.aborted) interrupt();
   shutdown.addEventListener("abort", interrupt, { signal: released.signal });

@@ -28,7 +28,8 @@ interface Outcome {
 
 /** Returns whether nothing is left to do. An address that cannot be created fails; the network and deletions are tried again. */
 async function settleNetwork(tx: Database, seen: Network, addresses: readonly Address[], { stack, state, issues }: Outcome) {
-  const [succeeded, projectId] = [issues.length === 0, seen.project_id];
+  const succeeded = issues.length === 0;
+  const projectId = seen.project_id;
   for (const { name, status } of addresses) {
     const row = tx.updateTable("addresses").where("project_id", "=", projectId).where("name", "=", name).where("status", "=", status);
     const values = status === "CREATING" ? stack.floating(state, name) : undefined;

@@ -147,10 +147,12 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
   if (!shards.includes(shard))
     throw new UserError(`--shard is "${shard}". Allowed: ${shards.join(", ")}. Declare other shards with honest-paas serve apply.`);
   const id = randomUUID();
-  const [shutdown, stopped] = [new AbortController(), new AbortController()];
+  const shutdown = new AbortController();
+  const stopped = new AbortController();
   // Each loop, run and health check listens.
   setMaxListeners(Number.POSITIVE_INFINITY, shutdown.signal, stopped.signal);
-  const [running, executing] = [new Set<Promise<unknown>>(), new Set<string>()];
+  const running = new Set<Promise<unknown>>();
+  const executing = new Set<string>();
   const heartbeat = async (): Promise<void> => {
     const alive = { alive_until: secondsFromNow(leaseSeconds) };
     await db

@@ -20,7 +20,9 @@ async function observe(client: KubeClient, hosted: boolean, signal: AbortSignal)
   if (!listed.ok) return { reachable: false, reason: describeFailure(listed.failure) };
   const all = [...(members?.ok ? members.value : []), ...listed.value].slice(0, mostNodes);
   const nodes = all.map((node) => ({
-    ...{ name: node.metadata.name, ready: readiness(node).ready, version: kubeletVersion(node) },
+    name: node.metadata.name,
+    ready: readiness(node).ready,
+    version: kubeletVersion(node),
     group: isControlPlane(node) ? null : poolOf(node),
   }));
   const snapshots = onDisks(all).map(({ id, node, taken_at, size }) => ({ id, node, taken_at, size }));

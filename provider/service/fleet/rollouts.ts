@@ -88,7 +88,9 @@ export const startRollout = (db: Database, actor: string, request: RolloutReques
     const { version, shards: first = [] } = request;
     if (version !== null && !isSupported(version))
       throw invalid("version", `got ${JSON.stringify(version.slice(0, 40))}. Allowed: ${supportedVersionsText}.`);
-    const [id, track, order] = [randomUUID(), version === null ? "release" : minorOf(version), await shardOrder(tx, first)];
+    const id = randomUUID();
+    const track = version === null ? "release" : minorOf(version);
+    const order = await shardOrder(tx, first);
     const members = (await fleetClusters(tx)).filter(({ cluster, groups }) => takesPart(cluster, groups, version));
     const shards = order.filter((name) => members.some(({ cluster }) => cluster.shard === name));
     if (shards[0] === undefined) {
@@ -119,7 +121,11 @@ export const startRollout = (db: Database, actor: string, request: RolloutReques
       .map((member) => ({ ...member, opens: stateOf(member.window).opens ?? 0 }))
       .sort((a, b) => a.opens - b.opens)
       .map(({ cluster, window }, position) => ({
-        ...{ rollout_id: id, cluster_id: cluster.id, shard: cluster.shard, position, state: "pending" as const },
+        rollout_id: id,
+        cluster_id: cluster.id,
+        shard: cluster.shard,
+        position,
+        state: "pending" as const,
         maintenance_window: window && JSON.stringify(window),
       }));
     for (let at = 0; at < rows.length; at += 1_000)

@@ -29,7 +29,8 @@ export const acceptRelease = (db: Database, actor: string, shard: string, given:
 export const moveClusters = (db: Database, actor: string, from: string, to: string, count: number): Promise<number> =>
   db.transaction().execute(async (tx) => {
     await sql`select pg_advisory_xact_lock(hashtext('honest-paas/placement'))`.execute(tx);
-    const [source, target] = [await findShard(tx, from), await findShard(tx, to)];
+    const source = await findShard(tx, from);
+    const target = await findShard(tx, to);
     if (from === to) throw new Refusal("conflict", `The clusters are already in shard ${to}.`);
     if (source.release !== target.release) {
       const [a, b] = [source, target].map(({ name, release }) => `${name} ${release ? `has release ${release}` : "never had a runner"}`);

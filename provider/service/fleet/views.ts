@@ -25,8 +25,15 @@ export async function shardViews(db: Database) {
     for (const version of own.map(({ cluster }) => versionOf(cluster)).sort()) versions[version] = (versions[version] ?? 0) + 1;
     const passed = verified.filter((one) => one.shard === name && one.verified_release === candidate?.release).length;
     return {
-      ...{ name, capacity, release, runners: runners.filter(({ shard }) => shard === name).length, clusters: own.length, versions },
-      ...{ pending: having(isPending), unhealthy: having(isUnhealthy), drifted: having(({ drift }) => drift) },
+      name,
+      capacity,
+      release,
+      runners: runners.filter(({ shard }) => shard === name).length,
+      clusters: own.length,
+      versions,
+      pending: having(isPending),
+      unhealthy: having(isUnhealthy),
+      drifted: having(({ drift }) => drift),
       candidate: candidate && { ...candidate, passed },
     };
   });
@@ -43,7 +50,8 @@ async function projectPaths(db: Database): Promise<ReadonlyMap<string, string>> 
 export async function troubledClusters(db: Database, shard?: string) {
   const paths = await projectPaths(db);
   return (await fleetClusters(db, shard)).flatMap(({ cluster, groups }) => {
-    const [issues, drift] = [[cluster, ...groups].flatMap(issuesOf), [cluster, ...groups].flatMap((one) => one.drift ?? [])];
+    const issues = [cluster, ...groups].flatMap(issuesOf);
+    const drift = [cluster, ...groups].flatMap((one) => one.drift ?? []);
     const name = `${paths.get(cluster.project_id)}/${cluster.name}`;
     return issues.length + drift.length === 0 ? [] : [{ name, shard: cluster.shard, version: versionOf(cluster), issues, drift }];
   });
@@ -69,9 +77,18 @@ export async function rolloutView(
   // What halted it goes first.
   problems.sort((a, b) => Number(a.state === "skipped") - Number(b.state === "skipped"));
   return {
-    ...{ id, version, status, message, started_by: actor, created_at: created_at.toISOString(), modified_at: modified_at.toISOString() },
-    ...{ soak_seconds: policy.soakMs / 1_000, max_parallel: policy.maxParallel, max_failures: policy.maxFailures },
-    ...{ waves, problems: problems.slice(0, 100) },
+    id,
+    version,
+    status,
+    message,
+    started_by: actor,
+    created_at: created_at.toISOString(),
+    modified_at: modified_at.toISOString(),
+    soak_seconds: policy.soakMs / 1_000,
+    max_parallel: policy.maxParallel,
+    max_failures: policy.maxFailures,
+    waves,
+    problems: problems.slice(0, 100),
   };
 }
 
@@ -91,11 +108,14 @@ export async function healthView(db: Database, cluster: Resource, parts: readonl
     .where("availability.day", ">", sql<Date>`(now() at time zone 'utc')::date - 30`)
     .orderBy("availability.day")
     .execute();
-  const [all, failed] = [days.reduce((sum, day) => sum + day.checks, 0), days.reduce((sum, day) => sum + day.failed, 0)];
+  const all = days.reduce((sum, day) => sum + day.checks, 0);
+  const failed = days.reduce((sum, day) => sum + day.failed, 0);
   const resources = [cluster, ...parts];
   const named = ({ kind, name }: Resource) => ({ kind, name });
   return {
-    ...{ checked_at: timeOf(checks?.health_at), drift_checked_at: timeOf(checks?.drift_at), days },
+    checked_at: timeOf(checks?.health_at),
+    drift_checked_at: timeOf(checks?.drift_at),
+    days,
     // rounded down, so 100 means that no check failed
     availability_percent: all === 0 ? null : Math.floor(((all - failed) * 100_000) / all) / 1_000,
     issues: resources.flatMap((one) => issuesOf(one).map((issue) => ({ ...named(one), ...issue }))),

@@ -10,7 +10,8 @@ import { hasAddresses } from "./stack.js";
 const addressTag = "honest-paas/address";
 
 /** Above the ports that local clusters choose by themselves, and below those of outgoing connections. */
-const [firstPort, lastPort] = [30_000, 32_767];
+const firstPort = 30_000;
+const lastPort = 32_767;
 
 export const listAddresses = (db: Database, projectId: string) =>
   db

@@ -52,7 +52,8 @@ export const isOfAddress = (address: string): boolean => address.includes(`.${ad
 /** `addresses`: the names of the floating addresses. */
 export function stackOf(input: StackInput, addresses: readonly string[]) {
   const spec = specOf(input);
-  const [mapping, blueprint] = [mappingOf(spec), build(spec)];
+  const mapping = mappingOf(spec);
+  const blueprint = build(spec);
   const mapped = mapCluster(spec, blueprint, mapping);
   // Hetzner cannot reserve an address in a subnet, so each cluster creates subnets of its own.
   const subnets = blueprint.blocks.filter((block): block is SubnetBlock => block.kind === "subnet" && mapping.name !== "hcloud");
@@ -116,7 +117,8 @@ export function stackOf(input: StackInput, addresses: readonly string[]) {
     floating(state: State, name: string): { readonly ips: readonly string[]; readonly ids: readonly string[] } | null {
       const all = floating.get(name) ?? [];
       const values = all.map((one) => attributes(state, one.name));
-      const [ips, ids] = [values.map((one) => String(one.address ?? one.public_ip)), values.map((one) => String(one.address ?? one.id))];
+      const ips = values.map((one) => String(one.address ?? one.public_ip));
+      const ids = values.map((one) => String(one.address ?? one.id));
       return created(state, all) ? { ips, ids } : null;
     },
   };

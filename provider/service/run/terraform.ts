@@ -60,7 +60,9 @@ async function runIn(folder: string, backend: Backend, job: Job, context: RunCon
     TF_CLI_CONFIG_FILE: empty,
     ...Object.fromEntries(Object.entries(options.env).filter(([name]) => inherited.test(name))),
     // A project without credentials must not fall back to those of the runner's user or host.
-    ...{ AWS_CONFIG_FILE: empty, AWS_SHARED_CREDENTIALS_FILE: empty, AWS_EC2_METADATA_DISABLED: "true" },
+    AWS_CONFIG_FILE: empty,
+    AWS_SHARED_CREDENTIALS_FILE: empty,
+    AWS_EC2_METADATA_DISABLED: "true",
     HONEST_PAAS_NODE: process.execPath,
     ...context.credentials,
     ...backend.env,

@@ -20,8 +20,11 @@ export async function webhookAuthority(db: Database, vault: Vault): Promise<Issu
 /** Its key exists only in this process. */
 export const webhookCertificate = (issuer: Issued, serverName: string): Issued =>
   issueCertificate({
-    ...{ subject: { commonName: "authenticator" }, issuer, serverName },
-    ...{ notBefore: new Date(Date.now() - dayMs), notAfter: expiryOf(issuer.cert) },
+    subject: { commonName: "authenticator" },
+    issuer,
+    serverName,
+    notBefore: new Date(Date.now() - dayMs),
+    notAfter: expiryOf(issuer.cert),
   });
 
 export interface GatewayOptions {

@@ -71,7 +71,8 @@ async function choose({ folder, env, install }: EmbeddedOptions, data: string): 
 export async function startEmbedded(options: EmbeddedOptions): Promise<Embedded> {
   const { folder } = options;
   const home = join(folder, "postgres");
-  const [data, log] = [join(home, "data"), join(home, "log")];
+  const data = join(home, "data");
+  const log = join(home, "log");
   // A socket's path has at most 103 bytes on macOS.
   if (Buffer.byteLength(join(home, ".s.PGSQL.5432")) > 103)
     throw new UserError(

@@ -5,7 +5,8 @@ import type { CheckpointChanges } from "../../managed/state/replica.js";
 import type { Database } from "./database.js";
 import type { Cipher } from "./vault.js";
 
-const [pack, unpack] = [promisify(gzip), promisify(gunzip)];
+const pack = promisify(gzip);
+const unpack = promisify(gunzip);
 const keptVersions = 50;
 
 export interface Owner {

@@ -53,7 +53,11 @@ export async function ofUser(db: Database, id: string): Promise<Identity | undef
     .executeTakeFirst();
   if (!user) return undefined;
   return {
-    ...{ kind: "user", id, name: user.display_name, actor: `user/${userName(user.issuer, user.subject)}`, via: "cookie" },
+    kind: "user",
+    id,
+    name: user.display_name,
+    actor: `user/${userName(user.issuer, user.subject)}`,
+    via: "cookie",
     organization: { id: user.organizationId, name: user.organization },
     wideRoles: user.wide_roles,
     projects: await callers(db, "user_id", id),

@@ -68,9 +68,13 @@ export type FindKey = (id: string) => Promise<KnownKey | undefined>;
 const cacheMs = 2_000;
 
 export function keyFinder(db: Database, vault: Vault, now: () => number = Date.now): FindKey {
-  let [cache, since] = [new Map<string, KnownKey>(), now()];
+  let cache = new Map<string, KnownKey>();
+  let since = now();
   return async (id) => {
-    if (Math.abs(now() - since) >= cacheMs) [cache, since] = [new Map(), now()];
+    if (Math.abs(now() - since) >= cacheMs) {
+      cache = new Map();
+      since = now();
+    }
     const into = cache;
     const key = into.get(id) ?? (await findKey(db, vault, id));
     if (key) into.set(id, key);

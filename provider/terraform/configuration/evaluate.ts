@@ -71,7 +71,8 @@ function data(expression: Of<"data">, scope: Scope): Shapes {
   }
   if (Array.isArray(value)) return listOf(value.map(below));
   if (typeof value !== "object" || value === null) return [];
-  const [place, inline] = [{ file, line: null }, templates && (scope.inline ?? false)];
+  const place = { file, line: null };
+  const inline = templates && (scope.inline ?? false);
   // "//" is a comment in JSON
   const entries = Object.entries(value).filter(([key]) => key !== "//");
   return objectOf(entries.map(([key, item]) => ({ key: templates && key.includes("${") ? null : key, value: below(item), place, inline })));

@@ -14,7 +14,10 @@ export interface Diagnostic {
 }
 
 export const error = (code: string, summary: string, detail: string, path?: Diagnostic["path"]): Diagnostic => ({
-  ...{ severity: "error", code, summary, detail },
+  severity: "error",
+  code,
+  summary,
+  detail,
   ...(path ? { path } : {}),
 });
 export const warning = (code: string, summary: string, detail: string, path?: Diagnostic["path"]): Diagnostic => ({

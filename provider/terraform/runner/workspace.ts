@@ -19,8 +19,21 @@ export function workspaceOf(folder: string, env: Env): string {
 
 /** The backend arguments that locate a state. Others, such as credentials, can differ between runs. */
 const places = [
-  ...["path", "workspace_dir", "address", "bucket", "key", "prefix", "workspace_key_prefix", "storage_account_name", "container_name"],
-  ...["hostname", "organization", "workspaces", "schema_name", "secret_suffix", "namespace"],
+  "path",
+  "workspace_dir",
+  "address",
+  "bucket",
+  "key",
+  "prefix",
+  "workspace_key_prefix",
+  "storage_account_name",
+  "container_name",
+  "hostname",
+  "organization",
+  "workspaces",
+  "schema_name",
+  "secret_suffix",
+  "namespace",
 ];
 
 /** "prod", or "prod-1f0c3a9e" with a backend: after `terraform init -reconfigure` the same folder can use a different state. */

@@ -28,9 +28,11 @@ export function differsAt(schema: VendorSchema, path: AttributePath, prior: Obje
   let a: At = { type: schema.type, value: prior };
   let b: At = { type: schema.type, value: planned };
   for (const key of path) {
-    const [nextA, nextB] = [step(a, key), step(b, key)];
+    const nextA = step(a, key);
+    const nextB = step(b, key);
     if (nextA === null || nextB === null) break;
-    [a, b] = [nextA, nextB];
+    a = nextA;
+    b = nextB;
   }
   return !equalOfType(a.type, a.value, b.value);
 }

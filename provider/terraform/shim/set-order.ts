@@ -78,6 +78,7 @@ interface Keyed {
 function compareElements(a: Keyed, b: Keyed): number {
   const numbers = [a.value, b.value].every((value) => typeof value === "number" || value instanceof BigDecimal);
   if (!numbers) return compareText(a.key, b.key);
-  const [x, y] = [decimalText(a.value as number), decimalText(b.value as number)];
+  const x = decimalText(a.value as number);
+  const y = decimalText(b.value as number);
   return canonicalDecimal(x) === canonicalDecimal(y) ? 0 : Number(x) - Number(y);
 }

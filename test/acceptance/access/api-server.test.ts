@@ -20,7 +20,10 @@ const options = { deadline: Number.POSITIVE_INFINITY, clock: systemClock, signal
 let server: ApiServerWithAgent, corp: Issuer, partner: Issuer, webhook: Server;
 
 const entry = (name: string, { url, ca }: Issuer, more: Partial<Wanted> = {}): Wanted => ({
-  ...{ name, issuer_url: url, audiences: [clientId], ca },
+  name,
+  issuer_url: url,
+  audiences: [clientId],
+  ca,
   ...more,
 });
 const userOf = async (issuer: Issuer, login: string) => whoIs(server.access, await issuer.token(login));
@@ -81,7 +84,8 @@ it("keeps the loaded issuers and their file when the API server rejects a new on
 });
 
 it("removes an issuer while another is down, and adds that one when it is back", async () => {
-  const [ann, bob] = [await corp.token("carl"), await partner.token("dave")];
+  const ann = await corp.token("carl");
+  const bob = await partner.token("dave");
   await partner.stop();
   expect(await server.step(entry("partner", partner))).toEqual({
     issuers: [],

@@ -33,7 +33,9 @@ it("signs in once for parallel calls, and keeps the tokens private", async () =>
 });
 
 it("renews an expiring token without the person", async () => {
-  const [first, second, third] = [await call(hasty), await call(hasty), await call(hasty)];
+  const first = await call(hasty);
+  const second = await call(hasty);
+  const third = await call(hasty);
   expect([first.pages, second.pages, third.pages]).toEqual([1, 0, 0]);
   expect(third.token).not.toBe(first.token);
 });

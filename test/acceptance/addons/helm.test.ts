@@ -12,7 +12,8 @@ let dir: string;
 let server: ChartServer;
 let options: HelmOptions;
 beforeEach(async () => {
-  [dir, server] = [mkdtempSync(join(tmpdir(), "hp-helm-")), await chartServer()];
+  dir = mkdtempSync(join(tmpdir(), "hp-helm-"));
+  server = await chartServer();
   const env = { PATH: join(dir, "bin"), HONEST_PAAS_CACHE: join(dir, "cache") };
   options = {
     env,

@@ -73,7 +73,8 @@ it("applies a manifest in order, repairs drift, prunes, and keeps what holds dat
 });
 
 it("installs a chart from a repository and a registry, renders it only when an input changes, and shows no secret", async () => {
-  const [password, canary] = [randomUUID(), randomUUID()];
+  const password = randomUUID();
+  const canary = randomUUID();
   const server = await chartServer(`me:${password}`);
   const archive = await packChart(writeChart(api.folder, "sample", "1.0.0", sampleChart), "sample", "1.0.0");
   const manifestDigest = server.publish("sample", "1.0.0", archive);

@@ -26,7 +26,8 @@ import { testContext } from "../../support/context.js";
 
 const { signal } = new AbortController();
 const scratch = mkdtempSync(join(tmpdir(), "pod-network-"));
-const [upstreamFolder, folder] = [join(scratch, "upstream"), join(scratch, "mirror")];
+const upstreamFolder = join(scratch, "upstream");
+const folder = join(scratch, "mirror");
 const extras = extrasFrom({ addon: ["Cilium"] }, ["1.36.3"]);
 const requests: string[] = [];
 let api: ApiServer;

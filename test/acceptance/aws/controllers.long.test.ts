@@ -26,7 +26,8 @@ import { type Containers, type PodProcesses, startPod } from "../../support/pod-
 import { standInHonest } from "../../support/stand-in-honest.js";
 import { type Workspace, workspace } from "../../support/terraform.js";
 
-const [region, zone] = ["eu-central-1", zonesOf.aws[0]];
+const region = "eu-central-1";
+const zone = zonesOf.aws[0];
 const driver = "ebs.csi.aws.com";
 const issuer = "https://issuer.s3.eu-central-1.amazonaws.com/clusters/demo";
 const classic = { Version: "2012-06-01" };
@@ -40,14 +41,14 @@ describe("AWS's controllers against an emulator", { timeout: 900_000 }, () => {
   const calls: URLSearchParams[] = [];
   const tags = new Map<string, Readonly<Record<string, string>>>();
   const pods: PodProcesses[] = [];
-  let [api, w, server] = [] as unknown as [Emulator, Workspace, ApiServer];
+  let api: Emulator;
+  let w: Workspace;
+  let server: ApiServer;
   let programs: Awaited<ReturnType<typeof awsControllers>>;
-  let [given, workers, objects, state] = [[], [], [], []] as [
-    readonly string[],
-    readonly string[],
-    readonly KubeObject[],
-    Awaited<ReturnType<Workspace["resources"]>>,
-  ];
+  let given: readonly string[] = [];
+  let workers: readonly string[] = [];
+  let objects: readonly KubeObject[] = [];
+  let state: Awaited<ReturnType<Workspace["resources"]>> = [];
 
   const valuesOf = (type: string) => state.filter((one) => one.type === type).map(({ values }) => values);
   const named = (type: string, name: RegExp) =>
@@ -75,7 +76,8 @@ describe("AWS's controllers against an emulator", { timeout: 900_000 }, () => {
       [key, value]: readonly [string, string],
     ) => {
       const ask = (element: string) => api.ask(service, { Action: "DescribeTags", ...request }, element);
-      const [keys, values] = [await ask(key), await ask(value)];
+      const keys = await ask(key);
+      const values = await ask(value);
       tags.set(id, Object.fromEntries(keys.map((one, index) => [one, values[index] ?? ""])));
     };
     for (const id of new Set(await api.ask("ec2", { Action: "DescribeTags" }, "resourceId")))

@@ -18,10 +18,29 @@ import { must } from "../../support/user-project.js";
 
 /** The first request of each type's create; not of a reserved range, which nothing lists. */
 const creates = [
-  ...["CreateVpc", "CreateSubnet", "CreateInternetGateway", "CreateNatGateway", "CreateRouteTable", "CreateRoute", "AssociateRouteTable"],
-  ...["CreateSecurityGroup", "AuthorizeSecurityGroupIngress", "AuthorizeSecurityGroupEgress", "AllocateAddress", "CreateNetworkInterface"],
-  ...["CreateVolume", "AttachVolume", "CreatePlacementGroup", "RunInstances", "CreateRole", "PutRolePolicy", "CreateInstanceProfile"],
-  ...["CreateLoadBalancer", "CreateTargetGroup", "CreateListener", "RegisterTargets"],
+  "CreateVpc",
+  "CreateSubnet",
+  "CreateInternetGateway",
+  "CreateNatGateway",
+  "CreateRouteTable",
+  "CreateRoute",
+  "AssociateRouteTable",
+  "CreateSecurityGroup",
+  "AuthorizeSecurityGroupIngress",
+  "AuthorizeSecurityGroupEgress",
+  "AllocateAddress",
+  "CreateNetworkInterface",
+  "CreateVolume",
+  "AttachVolume",
+  "CreatePlacementGroup",
+  "RunInstances",
+  "CreateRole",
+  "PutRolePolicy",
+  "CreateInstanceProfile",
+  "CreateLoadBalancer",
+  "CreateTargetGroup",
+  "CreateListener",
+  "RegisterTargets",
 ];
 
 const changed = { type: "m7i.xlarge", tags: { team: "web" } };

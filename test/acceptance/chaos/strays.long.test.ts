@@ -12,7 +12,9 @@ import type { Ran } from "../../support/chaos/terraform-process.js";
 const open = oneStage();
 let stage: Stage;
 
-const [machine, group, disk] = ["openstack_compute_instance_v2", "openstack_compute_servergroup_v2", "openstack_blockstorage_volume_v3"];
+const machine = "openstack_compute_instance_v2";
+const group = "openstack_compute_servergroup_v2";
+const disk = "openstack_blockstorage_volume_v3";
 const balancer = "openstack_lb_loadbalancer_v2";
 /** What the stand-in of the vendor's data sources looks at for each of its answers. */
 const besides = [`GET ${machine}`, "GET openstack_lb_monitor_v2"];

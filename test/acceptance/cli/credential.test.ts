@@ -9,7 +9,9 @@ import { run } from "../../support/demo-project.js";
 import { createCa } from "../../support/stand-in/certificates.js";
 
 const cli = resolve(import.meta.dirname, "../../../dist/cli/honest-paas.js");
-let [home, stack, cache] = ["", "", ""];
+let home = "";
+let stack = "";
+let cache = "";
 
 function writeState(resources: readonly object[]): void {
   const state = { version: 4, terraform_version: "1.8.0", serial: 1, lineage: "test", outputs: {}, resources };
@@ -45,7 +47,8 @@ async function certificate(args = pluginArgs(), env: Record<string, string> = {}
 
 beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), "honest-credential-"));
-  [stack, cache] = [join(home, "stack"), join(home, ".kube/cache/honest-paas")];
+  stack = join(home, "stack");
+  cache = join(home, ".kube/cache/honest-paas");
   mkdirSync(stack);
   writeFileSync(join(stack, "main.tf"), "");
   await createCluster();

@@ -43,7 +43,8 @@ export async function tool(wanted: Wanted): Promise<Tool> {
           env,
           stdio: ["ignore", "pipe", "pipe"],
         });
-        let [stdout, stderr] = ["", ""];
+        let stdout = "";
+        let stderr = "";
         child.stdout.on("data", (chunk: Buffer) => {
           stdout += chunk;
         });

@@ -22,7 +22,8 @@ import { clusterOn } from "../../support/cloud-specs.js";
 
 const issuer = "https://id.example.com/demo";
 const want = { more: { workload_identity: { issuer_url: issuer } } };
-const [current, next] = [createPki("demo", 24).sa, createPki("demo", 24).sa];
+const current = createPki("demo", 24).sa;
+const next = createPki("demo", 24).sa;
 const folder = mkdtempSync(join(tmpdir(), "hp-issuer-"));
 let server: ApiServer;
 

@@ -26,7 +26,10 @@ const pick = (object: Fields | undefined, names: readonly string[]): Fields =>
 describe.each(["aws", "k2"] as const)("%s against moto", (cloud) => {
   const region = "eu-central-1";
   const plugins = mkdtempSync(join(tmpdir(), "hp-elastic-"));
-  let [api, applied, rig, call] = [] as unknown as [Emulator, AppliedPool, Rig, Ec2Call];
+  let api: Emulator;
+  let applied: AppliedPool;
+  let rig: Rig;
+  let call: Ec2Call;
   let metadata: Awaited<ReturnType<typeof fakeInstanceMetadata>>;
   const ids = (Action: string, element: string) => api.ask("ec2", { Action }, element);
 
@@ -98,14 +101,16 @@ describe.each(["aws", "k2"] as const)("%s against moto", (cloud) => {
     const manager = rig.connect(rig.access, "manager");
     const { id } = must(await manager.create({ ...rig.machine, name: newName() }, signal));
     await running(manager, id, rig.interval);
-    const [elastic, worker] = [await described(id), await described(applied.workerId)];
+    const elastic = await described(id);
+    const worker = await described(applied.workerId);
     await deleteAll(manager, rig.interval);
     expect(worker).toMatchObject({ sourceDestCheck: "false", keyName: "ops", groups: { length: 2 }, userData: [rig.machine.userData] });
     expect(elastic).toEqual(worker);
   });
 
   it.each(["RunInstances", "ModifyInstanceAttribute"])("has one whole machine after %s was lost on its way", async (action) => {
-    const [manager, machine] = [rig.connect(rig.access, "manager"), { ...rig.machine, name: newName() }];
+    const manager = rig.connect(rig.access, "manager");
+    const machine = { ...rig.machine, name: newName() };
     api.fate = (request) => (request.get("Action") !== action ? "answered" : action === "RunInstances" ? "answer lost" : "request lost");
     const first = await manager.create(machine, signal);
     api.fate = () => "answered";
@@ -129,7 +134,9 @@ describe.each(["aws", "k2"] as const)("%s against moto", (cloud) => {
 });
 
 describe("hcloud against a fake of its API", () => {
-  let [api, applied, rig] = [] as unknown as [FakeHetzner, AppliedPool, Rig];
+  let api: FakeHetzner;
+  let applied: AppliedPool;
+  let rig: Rig;
 
   beforeAll(async () => {
     const { missing, mirror } = await providerBinary(pinnedHcloud, () => undefined);
@@ -158,7 +165,9 @@ describe("hcloud against a fake of its API", () => {
       const { ipv4, firewalls } = server.public_net as Fields;
       return {
         ...pick(server, ["status", "server_type", "image", "location", "user_data", "ssh_keys"]),
-        ...{ isPublic: ipv4 !== null, firewalls, placement: (server.placement_group as Fields).type },
+        isPublic: ipv4 !== null,
+        firewalls,
+        placement: (server.placement_group as Fields).type,
         networks: (server.private_net as Fields[]).map(({ network, ip }) => [network, String(ip).replace(/\.\d+$/, "")]),
         labels: Object.fromEntries(Object.entries(server.labels as Fields).filter(([key]) => !/\/(elastic|pool|revision)$/.test(key))),
       };

@@ -69,7 +69,10 @@ const managed = (name: string, { image, etcdGib, cidrs }: Wanted): object => ({
   resource: {
     honest_cluster: {
       this: {
-        ...{ name, version: "1.36.3", deletion_protection: false, vpc_config: { public_access_cidrs: cidrs } },
+        name,
+        version: "1.36.3",
+        deletion_protection: false,
+        vpc_config: { public_access_cidrs: cidrs },
         iaas: { kubevirt: { namespace, external_subnet: "external", external_gateway: "192.0.2.1" } },
         control_plane: { replicas: 1, zones: ["a"], instance_type: "u1.large", image, etcd_volume: { size_gib: etcdGib } },
       },

@@ -30,13 +30,14 @@ const settings = {
   HONEST_VOLUME_ZONES: "nova,nova,nova",
   HONEST_DNS: "192.0.2.53",
   OS_REGION_NAME: "RegionTwo",
-  ...{ HONEST_IMAGE: "11111111-2222-4333-8444-555555555555", HONEST_PUBLIC_ACCESS: "203.0.113.0/24", HONEST_BUCKET: "backups" },
-  ...{ HONEST_OIDC_ISSUER: "https://sso.example.com", HONEST_CSI_DRIVER_IMAGE: "registry.example.com/csi:v1" },
-  ...{
-    OS_AUTH_URL: "https://keystone.example.com/v3",
-    HONEST_S3_ENDPOINT: "https://s3.example.com",
-    HONEST_ENDPOINT: "https://127.0.0.1:1",
-  },
+  HONEST_IMAGE: "11111111-2222-4333-8444-555555555555",
+  HONEST_PUBLIC_ACCESS: "203.0.113.0/24",
+  HONEST_BUCKET: "backups",
+  HONEST_OIDC_ISSUER: "https://sso.example.com",
+  HONEST_CSI_DRIVER_IMAGE: "registry.example.com/csi:v1",
+  OS_AUTH_URL: "https://keystone.example.com/v3",
+  HONEST_S3_ENDPOINT: "https://s3.example.com",
+  HONEST_ENDPOINT: "https://127.0.0.1:1",
 };
 const secret = "canary-of-sixteen-characters";
 

@@ -31,7 +31,9 @@ export interface TestStack {
 }
 
 async function configuration(checkout: string, kind: StackKind, port: number, flags: Readonly<Record<string, string>>): Promise<object> {
-  const [version, zones, labels] = ["1.36.3", ["a", "b", "c"], { tier: "web" }];
+  const version = "1.36.3";
+  const zones = ["a", "b", "c"];
+  const labels = { tier: "web" };
   if (kind === "constructs")
     return synthesize(checkout, {
       id: "demo",

@@ -48,7 +48,8 @@ const plain = (value: unknown): unknown =>
 
 describe.each(programs)("examples/%s", (example) => {
   it("gives the same configuration under cdktf and cdktn", async () => {
-    const [one, other] = [plain(await synthOf(example, "cdktf")), plain(await synthOf(example, "cdktn"))];
+    const one = plain(await synthOf(example, "cdktf"));
+    const other = plain(await synthOf(example, "cdktn"));
     expect(Object.keys((one as StackJson).resource ?? {}).length).toBeGreaterThan(0);
     expect(other).toEqual(one);
   });

@@ -38,13 +38,15 @@ const excused = (cloud: CloudName, field: string): boolean =>
 
 /** Fields that are valid only together with another change. */
 const coupled = [
-  ...["iaas.aws.region", "iaas.k2.region", "iaas.hcloud.network_zone", "addons.x.depends_on"],
-  ...["control_plane.adopt.endpoint", "control_plane.adopt.pki_folder"],
-  ...[
-    "vpc_config.endpoint_public_access",
-    "backup.target.s3.instance_profile",
-    "node_groups.web.node_repair_config.min_repair_wait_time_mins",
-  ],
+  "iaas.aws.region",
+  "iaas.k2.region",
+  "iaas.hcloud.network_zone",
+  "addons.x.depends_on",
+  "control_plane.adopt.endpoint",
+  "control_plane.adopt.pki_folder",
+  "vpc_config.endpoint_public_access",
+  "backup.target.s3.instance_profile",
+  "node_groups.web.node_repair_config.min_repair_wait_time_mins",
 ];
 
 const used = new Set<string>();

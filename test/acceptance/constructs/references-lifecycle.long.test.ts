@@ -202,7 +202,8 @@ describe.each(clouds.flatMap((cloud) => [false, true].map((own) => ({ cloud, own
     };
     const outcomes = (where: "constructs" | "managed", attempt: (path: Path) => string, paths = pathsIn(input)) =>
       paths.flatMap((path) => {
-        const [why, said] = [whyKnown(path, input, where), attempt(path)];
+        const why = whyKnown(path, input, where);
+        const said = attempt(path);
         return (why === null ? said === "" : said.includes("known")) ? [] : [`${path.join(".")}: ${said || "is accepted"}`];
       });
 

@@ -31,7 +31,8 @@ function argumentsOf({ json }: VariableStack): Json {
 // Each cloud in its own network with a variable for every scalar, and in the user's with a variable for every list and map too.
 const cases = clouds.flatMap((cloud) =>
   [false, true].map((own) => {
-    const [id, input] = [`${cloud}_${own ? "own" : "new"}`, fullInput(cloud, own)];
+    const id = `${cloud}_${own ? "own" : "new"}`;
+    const input = fullInput(cloud, own);
     const chosen = (path: Path, value: unknown): boolean =>
       (own || !isCollection(value, path)) && whyKnown(path, input, "constructs") === null;
     return { id, cloud, input, chosen };

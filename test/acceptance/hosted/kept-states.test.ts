@@ -31,11 +31,23 @@ it.skipIf(process.env.HONEST_PAAS_KEEP_STATE === undefined)("is regenerated (ski
   const { cluster, version, endpoint_name, endpoint_address, access } = attributesOf("move");
   const { uid, sa_pub, bundle } = attributesOf("pki");
   const adoption = {
-    ...{ cluster, version, endpoint_name, endpoint_address, access, old_access: access, uid, sa_pub, cert_names: ["192.0.2.10"] },
-    ...{ pod_ipv4_cidr: "10.244.0.0/16", service_ipv4_cidr: "10.96.0.0/16", namespace: "hcp-one-demo", konnectivity_port: 8132 },
+    cluster,
+    version,
+    endpoint_name,
+    endpoint_address,
+    access,
+    old_access: access,
+    uid,
+    sa_pub,
+    cert_names: ["192.0.2.10"],
+    pod_ipv4_cidr: "10.244.0.0/16",
+    service_ipv4_cidr: "10.96.0.0/16",
+    namespace: "hcp-one-demo",
+    konnectivity_port: 8132,
   } as ObjectValue;
   const created = async (type: string, config: ObjectValue) => ({
-    ...{ type, schema_version: await (await vendors())(type).schemaVersion(type) },
+    type,
+    schema_version: await (await vendors())(type).schemaVersion(type),
     attributes: unknownAsNull((await plan(type, null, config)).planned),
   });
   const objects = [

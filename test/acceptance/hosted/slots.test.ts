@@ -26,14 +26,30 @@ function must<T>(outcome: Outcome<T>): T {
 
 async function shard(name: string, capacity: number) {
   const settings: ShardSettings = {
-    ...{ name, capacity, kit_version: "0.1.0", state: "open", versions: [], storage_class: null, node_selector: {} },
-    ...{ egress_cidrs: ["0.0.0.0/0"], cidr: "10.97.0.0/24", api_port: 6443 },
+    name,
+    capacity,
+    kit_version: "0.1.0",
+    state: "open",
+    versions: [],
+    storage_class: null,
+    node_selector: {},
+    egress_cidrs: ["0.0.0.0/0"],
+    cidr: "10.97.0.0/24",
+    api_port: 6443,
   };
   for (const object of shardObjects(settings)) must(await server.client.apply(object));
   return async (cluster: string, more: Partial<Tenant> = {}) => {
     const tenant: Tenant = {
-      ...{ cluster, uid: `uid-${cluster}`, namespace: `hcp-${name}-${cluster}`, account: cluster },
-      ...{ size: "small", replicas: 3, version: "1.36.3", moving: false, portSet: 0, ...more },
+      cluster,
+      uid: `uid-${cluster}`,
+      namespace: `hcp-${name}-${cluster}`,
+      account: cluster,
+      size: "small",
+      replicas: 3,
+      version: "1.36.3",
+      moving: false,
+      portSet: 0,
+      ...more,
     };
     return must(await claimSlot(server.client, name, tenant, "0.1.0", {}));
   };

@@ -12,7 +12,8 @@ import { type Workspace, workspace } from "../../support/terraform.js";
 import { noEngine, provider } from "./fixture.js";
 
 const reason = await noEngine();
-const [one, other] = [`acc-${randomBytes(3).toString("hex")}`, `acc-${randomBytes(3).toString("hex")}`];
+const one = `acc-${randomBytes(3).toString("hex")}`;
+const other = `acc-${randomBytes(3).toString("hex")}`;
 const balancer = { ports: [{ port: 80, nodePort: 30_080 }], backends: [], healthPort: 10_256, sourceRanges: [], sticky: false };
 
 function value<T>(result: ApiResult<T>): T {
@@ -27,7 +28,8 @@ describe.skipIf(reason !== null)(`honest_local_api${reason ? ` (skipped: ${reaso
   let api: LocalApi;
   const stateOf = async (address: string) => (await tf.resources()).find((found) => found.address === address)?.values as ObjectValue;
   const clientOf = async (server: string, caller = server) => {
-    const [{ url }, { token }] = [await stateOf(`honest_local_api.${server}`), await stateOf(`honest_local_api.${caller}`)];
+    const { url } = await stateOf(`honest_local_api.${server}`);
+    const { token } = await stateOf(`honest_local_api.${caller}`);
     return localApi(String(url), () => String(token));
   };
 
@@ -96,7 +98,8 @@ describe.skipIf(reason !== null)(`honest_local_api${reason ? ` (skipped: ${reaso
   });
 
   it("deletes the disks of a dead cluster that Kubernetes would have deleted, and no others", async () => {
-    const [scratch, theirs] = [value(await api.putDisk("scratch", 1)), await clientOf(other)];
+    const scratch = value(await api.putDisk("scratch", 1));
+    const theirs = await clientOf(other);
     value(await api.setDisposable([scratch.id]));
     const unharmed = value(await theirs.putDisk("scratch", 1));
     value(await theirs.setDisposable([unharmed.id]));

@@ -60,8 +60,19 @@ describe.skipIf(reason !== null)(`a Docker Engine that stops in mid-apply${reaso
 
   // two machines with two volumes each; marks are of the network and the disk
   const whole = [
-    ...["balancer", "balancer-network", "disk", "disk", "machine", "machine"],
-    ...["machine-data", "machine-data", "machine-data", "machine-data", "mark", "mark", "network"],
+    "balancer",
+    "balancer-network",
+    "disk",
+    "disk",
+    "machine",
+    "machine",
+    "machine-data",
+    "machine-data",
+    "machine-data",
+    "machine-data",
+    "mark",
+    "mark",
+    "network",
   ];
 
   it("create", async () => {

@@ -35,7 +35,8 @@ it("keeps the machine whose script has CRLF, and replaces the one whose cloud-co
   want("\r\n", "packages:\t[jq]");
   await m.w.init();
   await m.w.apply();
-  const [windows, tab] = [idsIn("windows"), idsIn("tab")];
+  const windows = idsIn("windows");
+  const tab = idsIn("tab");
   expect([windows.length, tab.length]).toEqual([1, 1]);
 
   kit.old = false;

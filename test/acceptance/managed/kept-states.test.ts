@@ -98,13 +98,17 @@ it.skipIf(process.env.HONEST_PAAS_KEEP_STATE === undefined)("is regenerated (ski
   await m.w.init();
   const wanted = {
     cluster: {
-      ...{ control_plane: { replicas: 3, zones: ["a", "b", "c"] }, access_config: { admin_groups: ["ops"] }, autoscaler: {} },
+      control_plane: { replicas: 3, zones: ["a", "b", "c"] },
+      access_config: { admin_groups: ["ops"] },
+      autoscaler: {},
       addons: { settings: { manifest: "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: settings, namespace: default }\n" } },
     },
     groups: {
       workers: {
-        ...{ scaling_config: { desired_size: 2, max_size: 4 }, autoscaling: { enabled: true } },
-        ...{ labels: { tier: "web" }, node_repair_config: { enabled: true } },
+        scaling_config: { desired_size: 2, max_size: 4 },
+        autoscaling: { enabled: true },
+        labels: { tier: "web" },
+        node_repair_config: { enabled: true },
       },
     },
   };

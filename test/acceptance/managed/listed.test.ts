@@ -87,7 +87,8 @@ describe("what a plan lists", () => {
   it("is replaced as many at a time as max_surge says", async () => {
     await go({ groups: group({ instance_types: ["local.cpu1.mem1024"], update_config: { max_surge: 2 } }, 4) });
     const { seen } = await go({ groups: group({ update_config: { max_surge: 2 } }, 4) });
-    let [now, most] = [4, 4];
+    let now = 4;
+    let most = 4;
     for (const event of seen) {
       if (event.startsWith("start ")) now += 1;
       if (event.startsWith("stop ")) now -= 1;

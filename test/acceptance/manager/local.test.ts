@@ -37,7 +37,9 @@ const backends = () => [...cloud.balancers.values()].map((one) => one.backends);
 const service = (name: string, spec: object = {}) =>
   ({ ...webService(name, spec), metadata: { name, namespace: "default" } }) as KubeObject;
 const node = (name: string, address: string, labels: Record<string, string>): KubeObject => ({
-  ...{ apiVersion: "v1", kind: "Node", metadata: { name, labels: { "topology.kubernetes.io/region": "local", ...labels } } },
+  apiVersion: "v1",
+  kind: "Node",
+  metadata: { name, labels: { "topology.kubernetes.io/region": "local", ...labels } },
   status: { addresses: [{ type: "InternalIP", address }], conditions: [{ type: "Ready", status: "True" }] },
 });
 

@@ -185,7 +185,8 @@ describe("a control plane machine", () => {
     const becomes = async (there: boolean): Promise<void> => {
       while (asked().includes("demo-cp-b") !== there) await new Promise((wake) => setTimeout(wake, 20));
     };
-    const [going, beside] = [machines.on("demo-cp-b"), machines.on("demo-cp-c")];
+    const going = machines.on("demo-cp-b");
+    const beside = machines.on("demo-cp-c");
     if (!going || !beside) throw new Error("machines are missing");
     // it hears of the request a little later, and by then the other one has died
     going.deaf = true;
@@ -200,8 +201,13 @@ describe("a control plane machine", () => {
     await applied;
     expect(meanwhile).toEqual(["stop demo-cp-c"]);
     expect(events(f).map((e) => e.split(" ").slice(0, 2).join(" "))).toEqual([
-      ...["stop demo-cp-c", "start demo-cp-c", "register demo-cp-c"],
-      ...["retire demo-cp-b", "stop demo-cp-b", "start demo-cp-b", "register demo-cp-b"],
+      "stop demo-cp-c",
+      "start demo-cp-c",
+      "register demo-cp-c",
+      "retire demo-cp-b",
+      "stop demo-cp-b",
+      "start demo-cp-b",
+      "register demo-cp-b",
     ]);
     await f.w.expectEmptyPlan();
   });

@@ -67,7 +67,9 @@ export async function playStep(stage: ManagedStage, step: Step, seed: number): P
   const nth = 1 + roll.below(step.usual);
   const delayMs = Math.round(roll.between(0, 1500));
   const pauseMs = Math.round(roll.between(100, 1500));
-  const [adoptedSoFar, from, since] = [adoptionsIn(dir), begun(dir), Date.now()];
+  const adoptedSoFar = adoptionsIn(dir);
+  const from = begun(dir);
+  const since = Date.now();
   stage.want(step.wanted);
   const over = new AbortController();
   let hit: Promise<boolean> = Promise.resolve(false);

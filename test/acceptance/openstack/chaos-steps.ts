@@ -5,7 +5,8 @@ import type { Wanted } from "./managed-fixture.js";
 /** A control plane that was taken out of service for a run that is killed serves again after five minutes; here sooner. */
 export const timing = { patienceMs: 20_000 };
 
-const [cp, other] = [{ replicas: 1, zones: ["a"] }, { instance_type: "m1.medium" }];
+const cp = { replicas: 1, zones: ["a"] };
+const other = { instance_type: "m1.medium" };
 const initial: Wanted = { controlPlane: cp, groups: { web: { zones: ["a", "b"] } } };
 const grown: Wanted = {
   cluster: { tags: { owner: "acceptance", team: "web" } },

@@ -10,7 +10,11 @@ import { type Lab, startLab } from "../../support/openstack/lab.js";
 import { mirrorConfig, openStackProvider, providerSource } from "../../support/openstack/provider.js";
 
 type Fields = Readonly<Record<string, unknown>>;
-let [lab, member, admin, applied, rig] = [] as unknown as [Lab, OpenStack, OpenStack, AppliedPool, Rig];
+let lab: Lab;
+let member: OpenStack;
+let admin: OpenStack;
+let applied: AppliedPool;
+let rig: Rig;
 let credentialPath: string;
 
 beforeAll(async () => {
@@ -79,7 +83,8 @@ it("creates the same machine as Terraform does for a worker of the group", async
   const manager = rig.connect(rig.access, "manager");
   const { id } = must(await manager.create({ ...rig.machine, name: newName() }, signal));
   await running(manager, id, rig.interval);
-  const [elastic, worker] = [await described(id), await described(applied.workerId)];
+  const elastic = await described(id);
+  const worker = await described(applied.workerId);
   await deleteAll(manager, rig.interval);
   expect(worker).toMatchObject({ serverGroups: ["demo-web"], "OS-EXT-SRV-ATTR:user_data": rig.machine.userData });
   expect(elastic).toEqual(worker);

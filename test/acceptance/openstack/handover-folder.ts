@@ -36,7 +36,8 @@ export function programFolder(s: ManagedStage): Folder {
   const stack = join(dir, "cdktf.out/stacks/demo");
   const at = { cwd: stack, env: s.environment };
   return {
-    ...{ dir, stack },
+    dir,
+    stack,
     async synth(body) {
       writeFileSync(join(dir, "main.ts"), program(body));
       await must(run(process.execPath, ["--import", import.meta.resolve("tsx"), "main.ts"], { cwd: dir }));

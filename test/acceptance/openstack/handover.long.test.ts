@@ -19,7 +19,8 @@ let held: Readonly<Record<string, string | undefined>>;
 
 beforeAll(async () => {
   s = await managedStage();
-  [first, second] = [programFolder(s), programFolder(s)];
+  first = programFolder(s);
+  second = programFolder(s);
   before = await inventory(s.member, s.admin);
 }, 240_000);
 afterAll(async () => {
@@ -63,7 +64,8 @@ it("is created by constructs", async () => {
 });
 
 it("goes to honest_cluster: nothing to do on either side, every object as it was", async () => {
-  const [made, asked] = [await objects(), changes()];
+  const made = await objects();
+  const asked = changes();
   await tool(s, first.dir, "handover", "--out", "out");
   const out = join(first.dir, "out");
   copyFileSync(join(out, "demo.bundle"), join(s.dir, "demo.bundle"));
@@ -104,7 +106,8 @@ it("is changed there: tags on what there is, and a worker more", async () => {
 });
 
 it("goes back to constructs: nothing to do on either side, every object as it was", async () => {
-  const [made, asked] = [await objects(), changes()];
+  const made = await objects();
+  const asked = changes();
   await tool(s, s.dir, "handover", "--out", "back");
   const back = join(s.dir, "back");
   await second.synth(readFileSync(join(back, "new.ts"), "utf8"));

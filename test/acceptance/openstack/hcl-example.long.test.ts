@@ -23,7 +23,9 @@ it("is applied, has an empty second plan, and leaves nothing after a destroy", a
     "main.tf": main,
     "lab_override.tf.json": { resource: { honest_cluster: { this: { access: { endpoint }, deletion_protection: false } } } },
     "lab.auto.tfvars.json": {
-      ...{ image, public_access: ["192.0.2.0/24"], zones: s.lab.zones },
+      image,
+      public_access: ["192.0.2.0/24"],
+      zones: s.lab.zones,
       types: { control_plane: "m1.small", web: "m1.medium", batch: "m1.small" },
     },
   });
@@ -33,7 +35,13 @@ it("is applied, has an empty second plan, and leaves nothing after a destroy", a
   expect(done).toEqual(planned.blocks);
   expect(text).toMatch(/endpoint += "https:/);
   expect((await s.servers()).map(({ name }) => name).sort()).toEqual([
-    ...["prod-batch-a-0", "prod-cp-a", "prod-cp-b", "prod-cp-c", "prod-web-a-0", "prod-web-b-0", "prod-web-c-0"],
+    "prod-batch-a-0",
+    "prod-cp-a",
+    "prod-cp-b",
+    "prod-cp-c",
+    "prod-web-a-0",
+    "prod-web-b-0",
+    "prod-web-c-0",
   ]);
   const again = await s.plan();
   expect(again.code, again.text).toBe(0);

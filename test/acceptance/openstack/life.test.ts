@@ -61,7 +61,8 @@ it("allows only the sources that the spec lists", async () => {
 
 it("replaces one control plane node: deletes the old machine first, keeps port and volume, and touches nothing else", async () => {
   const machine = await s.address("openstack_compute_instance_v2", "cp_b");
-  const [port, volume] = [await s.id("openstack_networking_port_v2", "cp_b"), await s.id("openstack_blockstorage_volume_v3", "cp_b")];
+  const port = await s.id("openstack_networking_port_v2", "cp_b");
+  const volume = await s.id("openstack_blockstorage_volume_v3", "cp_b");
   const others = (await s.servers()).filter(({ name }) => name !== "demo-cp-b").map(({ id }) => id);
   const plan = await s.plan([`-replace=${machine}`]);
   expect(plan.text).toContain("# openstack_compute_instance_v2.demo_cp_b_machine");
@@ -154,7 +155,8 @@ it("scales a group: others stay as they are", async () => {
 });
 
 it("recreates what was deleted outside Terraform: a server, an attachment, a load balancer member", async () => {
-  const [a, c] = [await s.server("demo-cp-a"), await s.server("demo-cp-c")];
+  const a = await s.server("demo-cp-a");
+  const c = await s.server("demo-cp-c");
   const kept = ids(await s.servers(), "").filter((id) => id !== c.id);
   const volume = await s.id("openstack_blockstorage_volume_v3", "cp_a");
   await s.member.send("DELETE", "compute", `/servers/${a.id}/os-volume_attachments/${volume}`);

@@ -60,7 +60,12 @@ export async function managedStage({ engine = "terraform", first = {}, timing = 
   const at: Place = { endpoint: `https://127.0.0.1:${port}`, image: image.id };
   const stage: ManagedStage = {
     ...folder,
-    ...{ lab, agents, member, admin, program: vendor.program, at },
+    lab,
+    agents,
+    member,
+    admin,
+    program: vendor.program,
+    at,
     want: (wanted = {}) => stage.configure({ "main.tf.json": configuration(wanted, at) }),
     servers: () => member.list("compute", "/servers/detail", "servers"),
     async close({ keep } = { keep: false }) {
@@ -103,7 +108,11 @@ function configuration({ cluster = {}, controlPlane = {}, groups = {} }: Wanted,
           access: { endpoint },
           vpc_config: { cidr: "10.98.0.0/24", egress: "nat", public_access_cidrs: ["192.0.2.0/24"] },
           control_plane: {
-            ...{ replicas: 3, zones: ["a", "b", "c"], instance_type: "m1.small", image, etcd_volume: { size_gib: 4 } },
+            replicas: 3,
+            zones: ["a", "b", "c"],
+            instance_type: "m1.small",
+            image,
+            etcd_volume: { size_gib: 4 },
             ...controlPlane,
           },
           tags: { owner: "acceptance" },

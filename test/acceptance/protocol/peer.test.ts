@@ -215,7 +215,9 @@ describe("exit", () => {
 
 describe("the start", () => {
   it("prints the handshake before it loads the resources, HTTP/2 or TLS", async () => {
-    const [node, probe, report] = [join(dir, "node"), join(dir, "probe.cjs"), join(dir, "loaded.json")];
+    const node = join(dir, "node");
+    const probe = join(dir, "probe.cjs");
+    const report = join(dir, "loaded.json");
     writeFileSync(
       probe,
       `const write = process.stdout.write.bind(process.stdout);

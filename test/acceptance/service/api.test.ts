@@ -7,8 +7,13 @@ import { billing, generous, hostedOffering, patient, signInLink } from "../../su
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 import { type V1, v1Client } from "../../support/service/v1.js";
 
-let [lab, first, second, project, api] = [] as unknown as [Lab, ServiceProcess, ServiceProcess, TestProject, V1];
-const [base, clusters] = ["/projects/web", "/projects/web/clusters"];
+let lab: Lab;
+let first: ServiceProcess;
+let second: ServiceProcess;
+let project: TestProject;
+let api: V1;
+const base = "/projects/web";
+const clusters = "/projects/web/clusters";
 const passphrase = "a passphrase of the operator";
 
 beforeAll(async () => {
@@ -135,7 +140,8 @@ it("shows the same cluster in the EKS API, its history, and its HCL without the 
   const eks = eksClient(second.url, project.keys.viewer);
   expect(await eks.call("DescribeCluster", { name: "shop" })).toMatchObject({ status: "ACTIVE" });
   expect(await eks.call("DescribeNodegroup", { clusterName: "shop", nodegroupName: "Pool" })).toMatchObject({
-    ...{ instanceTypes: ["t3.medium"], subnets: ["subnet-a", "subnet-b", "subnet-c"] },
+    instanceTypes: ["t3.medium"],
+    subnets: ["subnet-a", "subnet-b", "subnet-c"],
     scalingConfig: { desiredSize: 3 },
   });
   const [updateId] = (await eks.call("ListUpdates", { name: "shop" })).updateIds as readonly string[];

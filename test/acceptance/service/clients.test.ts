@@ -53,7 +53,10 @@ function sdkFor(key: AccessKey): EKS {
 }
 
 describe("the JavaScript SDK", () => {
-  const [name, clusterName, nodegroupName, addonName] = ["My_Cluster", "My_Cluster", "Workers_1", "metrics-server"];
+  const name = "My_Cluster";
+  const clusterName = "My_Cluster";
+  const nodegroupName = "Workers_1";
+  const addonName = "metrics-server";
   let sdk: EKS;
   const updated = async (started: Promise<{ update?: { id?: string | undefined } | undefined }>, of: object = {}): Promise<void> => {
     const updateId = (await started).update?.id;
@@ -198,8 +201,15 @@ describe("botocore", () => {
     );
     const role = (name: string): string => `arn:aws:iam::${project.id}:role/${name}`;
     expect(JSON.parse(stdout)).toEqual({
-      ...{ caller: role("admin"), assumed: role("viewer"), roles: ["admin", "developer", "viewer"], role: role("developer") },
-      ...{ subnets: ["subnet-b"], zones: ["a", "b", "c"], groups: ["workers"], tags: { team: "web" }, left: [] },
+      caller: role("admin"),
+      assumed: role("viewer"),
+      roles: ["admin", "developer", "viewer"],
+      role: role("developer"),
+      subnets: ["subnet-b"],
+      zones: ["a", "b", "c"],
+      groups: ["workers"],
+      tags: { team: "web" },
+      left: [],
       errors: ["AccessDeniedException", "ResourceInUseException", "InvalidRequestException", "NoSuchEntity"],
     });
   });

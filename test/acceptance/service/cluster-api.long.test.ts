@@ -32,7 +32,8 @@ const poolRuns = (replicas: number) =>
 beforeAll(async () => {
   [lab, management] = await Promise.all([startLab(), startApiServer()]);
   const [{ keys }, { url }] = await Promise.all([lab.project("acme/web"), lab.start("--lease", "60s")]);
-  [eks, env] = [eksClient(url, keys.admin), awsEnvironment(url, keys.admin)];
+  eks = eksClient(url, keys.admin);
+  env = awsEnvironment(url, keys.admin);
   manager = await startCoreManager(management);
   provider = await startProvider(management, url, keys.developer);
 }, 900_000);

@@ -16,7 +16,8 @@ let provider: Awaited<ReturnType<typeof startProvider>>;
 let eks: Eks;
 let exported: readonly KubeObject[];
 
-const [plane, pool] = [capiKey("HonestManagedControlPlane", "old-shop"), capiKey("HonestManagedMachinePool", "old-shop-web")];
+const plane = capiKey("HonestManagedControlPlane", "old-shop");
+const pool = capiKey("HonestManagedMachinePool", "old-shop-web");
 const group = { clusterName: "Old_Shop", nodegroupName: "Web" };
 const get = async (key: typeof plane) => succeeded(await server.client.get(key));
 const patch = async (key: typeof plane, change: Json) => succeeded(await server.client.patch(key, change));
@@ -27,7 +28,8 @@ const synced = (key: typeof plane, reason: string) =>
   });
 
 const schemaless = (kind: string): KubeObject => {
-  const [plural, openAPIV3Schema] = [`${kind.toLowerCase()}s`, { type: "object", "x-kubernetes-preserve-unknown-fields": true }];
+  const plural = `${kind.toLowerCase()}s`;
+  const openAPIV3Schema = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
   const versions = [{ name: "v1beta2", served: true, storage: true, schema: { openAPIV3Schema } }];
   const spec = { group: "cluster.x-k8s.io", scope: "Namespaced", names: { kind, plural }, versions };
   return { apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition", metadata: { name: `${plural}.${spec.group}` }, spec };

@@ -14,8 +14,14 @@ import { billing, generous, hostedOffering, patient, signInLink } from "../../su
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 import { type V1, v1Client } from "../../support/service/v1.js";
 
-let [lab, service, browser, issuer] = [] as unknown as [Lab, ServiceProcess, Browser, Issuer];
-let [project, api, page, problems] = [] as unknown as [TestProject, V1, Page, readonly string[]];
+let lab: Lab;
+let service: ServiceProcess;
+let browser: Browser;
+let issuer: Issuer;
+let project: TestProject;
+let api: V1;
+let page: Page;
+let problems: readonly string[];
 const clusters = "/projects/web/clusters";
 
 beforeAll(async () => {
@@ -32,7 +38,9 @@ beforeAll(async () => {
   issuer = await startIssuer("127.0.0.1", { vera: ["support"] }, 3_600, { clients: [client] });
   project = await lab.project("acme/web", { ...generous, ...(await hostedOffering(lab)) });
   const acme = {
-    ...{ projects: {}, issuer_hosts: [{ origin: issuer.url, ca: issuer.ca }], issuers: { staff: { url: issuer.url, client_id: "paas" } } },
+    projects: {},
+    issuer_hosts: [{ origin: issuer.url, ca: issuer.ca }],
+    issuers: { staff: { url: issuer.url, client_id: "paas" } },
     bindings: [{ issuer: "staff", group: "support", role: "viewer", project: "web" }],
   };
   await declare(lab.db, lab.vault, parseDeclaration(JSON.stringify({ billing, organizations: { acme } }), "test"), {});

@@ -14,7 +14,8 @@ import { keptDump, keptKey, keptKeyFile } from "../../support/service/kept.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 
 const cloudSecret = "canary-in-the-credentials";
-const [settingsSecret, addonSecret] = ["canary-in-the-settings", "canary-in-the-addon"];
+const settingsSecret = "canary-in-the-settings";
+const addonSecret = "canary-in-the-addon";
 const s3 = { endpoint: "https://s3.example.org", bucket: "backups", access_key_id: "id", secret_access_key: settingsSecret };
 let lab: Lab;
 let project: TestProject;
@@ -35,7 +36,9 @@ beforeAll(async () => {
   const cluster = { iaas: { local: {} }, backup: { target: { s3, passphrase: settingsSecret } } };
   project = await lab.project("acme/web", { cluster, credentials_from_env: { OS_PASSWORD: "SOURCE" } }, { SOURCE: cloudSecret });
   const [one, two] = await Promise.all([start("--role", "api"), start("--role", "api")]);
-  [api, eks, other] = [one, eksClient(one.url, project.keys.admin), eksClient(two.url, project.keys.admin)];
+  api = one;
+  eks = eksClient(one.url, project.keys.admin);
+  other = eksClient(two.url, project.keys.admin);
 });
 afterAll(() => lab?.close());
 beforeEach(({ onTestFailed }) =>
@@ -114,7 +117,8 @@ it.each(["PENDING", "ERROR"])("repeats a workflow that DBOS left %s in a living 
 
 it("refuses a write under a lease that has passed to another runner", async () => {
   const { id } = await lab.db.selectFrom("resources").select("id").where("name", "=", "early").executeTakeFirstOrThrow();
-  const [first, second] = [await acquireLease(lab.db, id, -1), await acquireLease(lab.db, id, 60)];
+  const first = await acquireLease(lab.db, id, -1);
+  const second = await acquireLease(lab.db, id, 60);
   if (typeof first === "string" || typeof second === "string") expect.unreachable();
   expect(await acquireLease(lab.db, id, 60)).toBe("held");
   await expect(underLease(lab.db, first, 60, async () => "written")).rejects.toThrow(LeaseLost);

@@ -23,7 +23,8 @@ describe.concurrent("checks", () => {
     const { eks, path } = await lab.tenant("health");
     await eks.cluster("ailing");
     await eks.group("ailing", "web");
-    const [cluster, group] = [{ name: "ailing" }, { clusterName: "ailing", nodegroupName: "web" }];
+    const cluster = { name: "ailing" };
+    const group = { clusterName: "ailing", nodegroupName: "web" };
     const recover = lab.set("not-ready", "honest_node_group.web");
     expect((await eks.reaches("DEGRADED", "DescribeNodegroup", group)).health).toMatchObject({
       issues: [{ code: "NodeCreationFailure", message: expect.stringContaining("1 of 2 nodes are Ready. NotReady: web-") }],

@@ -13,7 +13,9 @@ import { networkSettings } from "../../support/service/networks.js";
 
 it("creates the network with an address, plans no change, releases the address, and deletes all", async () => {
   const folder = mkdtempSync(join(tmpdir(), "hp-network-"));
-  const [plugins, rc, aws] = [join(folder, "plugins"), join(folder, "tfrc"), await startEmulator("eu-central-1")];
+  const plugins = join(folder, "plugins");
+  const rc = join(folder, "tfrc");
+  const aws = await startEmulator("eu-central-1");
   onTestFinished(() => aws.close().finally(() => rmSync(folder, { recursive: true, force: true })));
   mkdirSync(plugins);
   writeFileSync(rc, await awsInstallation(plugins));
@@ -24,7 +26,8 @@ it("creates the network with an address, plans no change, releases the address, 
     writeState: async (text: string) => {
       state = text;
     },
-    ...{ readCheckpoints: async () => new Map<string, string>(), writeCheckpoints: async () => undefined },
+    readCheckpoints: async () => new Map<string, string>(),
+    writeCheckpoints: async () => undefined,
   };
   const context = {
     storage,
@@ -35,11 +38,13 @@ it("creates the network with an address, plans no change, releases the address, 
   const apply = ({ configuration }: { configuration: string }, more: Partial<Job> = {}) =>
     run({ configuration, file: "main.tf.json", destroy: false, targets: null, deletions: [], ...more }, context);
   const input = { slug: "web-bcdfgh", settings: networkSettings("aws") };
-  const [stack, bare] = [stackOf(input, ["api"]), stackOf(input, [])];
+  const stack = stackOf(input, ["api"]);
+  const bare = stackOf(input, []);
   const addresses = () => aws.ask("ec2", { Action: "DescribeAddresses" }, "publicIp");
 
   expect((await apply(stack)).errors).toEqual([]);
-  const [config, floating] = [stack.vpcConfig(stateEntries(state)), stack.floating(stateEntries(state), "api")];
+  const config = stack.vpcConfig(stateEntries(state));
+  const floating = stack.floating(stateEntries(state), "api");
   const subnet = { id: expect.stringMatching(/^subnet-/), public_id: expect.stringMatching(/^subnet-/) };
   expect(config).toMatchObject({
     network_id: expect.stringMatching(/^vpc-/),

@@ -178,10 +178,8 @@ describe("a month of billing", () => {
     // A real state: three control plane nodes with 8 GiB each, a load balancer and two workers.
     const kept = JSON.parse(readFileSync(new URL("../../support/states/0.1.0.json", import.meta.url), "utf8"));
     const state = stateEntries(typeof kept.state === "string" ? kept.state : JSON.stringify(kept.state));
-    const [control, workers] = [
-      cluster({ id: randomUUID(), name: "=prod", tags: { team: 'a,"b"' } }),
-      group("workers", { id: randomUUID() }),
-    ];
+    const control = cluster({ id: randomUUID(), name: "=prod", tags: { team: 'a,"b"' } });
+    const workers = group("workers", { id: randomUUID() });
     const owner = { projectId: project.id, clusterId: control.id, clusterName: control.name };
     const history = [
       ["2025-02-27T00:00:00Z", [control]],

@@ -54,11 +54,9 @@ async function addPeople(name: string, project: string, group: string): Promise<
     project: roles.some((one) => one === role) ? project : undefined,
   }));
   const organization = {
-    ...{
-      projects: {},
-      issuer_hosts: [{ origin: "https://sso.invalid" }],
-      issuers: { sso: { url: "https://sso.invalid", client_id: "c" } },
-    },
+    projects: {},
+    issuer_hosts: [{ origin: "https://sso.invalid" }],
+    issuers: { sso: { url: "https://sso.invalid", client_id: "c" } },
     bindings,
   };
   await declare(lab.db, lab.vault, { organizations: { [name]: organization } }, {});
@@ -78,7 +76,8 @@ beforeAll(async () => {
   strangers = [await lab.project("acme/shop"), await lab.project("rival/web")];
   await addPeople("acme", "web", own);
   await addPeople("rival", "web", "other");
-  const [eks, owner] = [eksClient(service.url, web.keys.admin), await as("acme", "owner")];
+  const eks = eksClient(service.url, web.keys.admin);
+  const owner = await as("acme", "owner");
   await owner.reaches("ACTIVE", "/projects/web/network");
   clusterArn = String((await eks.cluster(own)).arn);
   await eks.group(own, own);
@@ -159,7 +158,8 @@ describe("/api/v1", () => {
 
   // The requests name things that do not exist and have no body, so an admitted one changes nothing.
   it.each(allRoles)("admits the role %s to exactly its routes", async (role) => {
-    const [got, expected]: [Record<string, string>, Record<string, string>] = [{}, {}];
+    const got: Record<string, string> = {};
+    const expected: Record<string, string> = {};
     const hasProject = allowed(role, "read");
     for (const route of allRoutes) {
       got[route.id] = verdict(await (await as("acme", role)).attempt(request(route, "web", "absent")));
@@ -199,7 +199,8 @@ describe("/api/v1", () => {
     const { id, keys } = await lab.project("third/app", {
       service_accounts: { ...accounts, developer: accounts.admin, viewer: accounts.admin },
     });
-    const [admin, path] = [v1Client(service.url, keys.admin), "/projects/app/service-accounts/boss"];
+    const admin = v1Client(service.url, keys.admin);
+    const path = "/projects/app/service-accounts/boss";
     const replies = [
       await admin.attempt(`POST ${path}/keys`),
       await admin.attempt(`PUT ${path}`, { role: "admin" }),
@@ -221,8 +222,14 @@ describe("the AWS APIs", () => {
   /** The least input that the model accepts. */
   const inputFor = (operation: OperationName, name: string): Json => {
     const known: Json = {
-      ...{ ...newCluster(name), ...newGroup(name, name), resourceArn: clusterArn.replace(own, name), tags: { a: "b" }, tagKeys: ["a"] },
-      ...{ accessScope: { type: "cluster" }, identityProviderConfig: { type: "oidc", name: "x" }, version: "1.37" },
+      ...newCluster(name),
+      ...newGroup(name, name),
+      resourceArn: clusterArn.replace(own, name),
+      tags: { a: "b" },
+      tagKeys: ["a"],
+      accessScope: { type: "cluster" },
+      identityProviderConfig: { type: "oidc", name: "x" },
+      version: "1.37",
       oidc: { identityProviderConfigName: "x", issuerUrl: "x", clientId: "x" },
     };
     return Object.fromEntries(
@@ -237,19 +244,20 @@ describe("the AWS APIs", () => {
   const form = (Action: string) => ({ Action, RoleName: own, RoleArn: `arn:aws:iam::${web.id}:role/${own}` });
 
   it.each(roles)("admits the role %s to exactly its operations", async (role) => {
-    const [got, expected]: [Record<string, boolean>, Record<string, boolean>] = [{}, {}];
+    const got: Record<string, boolean> = {};
+    const expected: Record<string, boolean> = {};
     for (const name of all) {
       // CreateCluster is the one change that needs no cluster.
       const input = inputFor(name, name === "CreateCluster" ? own : "absent");
       const { status } = await eksClient(service.url, web.keys[role]).attempt(name, input);
       expect([name, status]).toEqual([name, expect.toBeOneOf(isSupported(name) ? [200, 400, 403, 404, 409] : [400])]);
-      [got[name], expected[name]] = [status !== 403, !isSupported(name) || allowed(role, actionOf(name))];
+      got[name] = status !== 403;
+      expected[name] = !isSupported(name) || allowed(role, actionOf(name));
     }
-    for (const { api, Action } of queries)
-      [got[Action], expected[Action]] = [
-        (await query(web.keys[role], api, form(Action))).status === 200,
-        allowed(role, Action === "AssumeRole" ? "assume-role" : "read"),
-      ];
+    for (const { api, Action } of queries) {
+      got[Action] = (await query(web.keys[role], api, form(Action))).status === 200;
+      expected[Action] = allowed(role, Action === "AssumeRole" ? "assume-role" : "read");
+    }
     expect(got).toEqual(expected);
   });
 

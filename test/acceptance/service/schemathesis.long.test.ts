@@ -64,7 +64,8 @@ it.each(["coverage", "fuzzing"])("answers each request of the %s phase as its Op
   await api.call("POST /projects/web/clusters", { name: "shop", node_groups: { workers: {} }, addons: { "metrics-server": {} } });
   await api.call("POST /projects/web/clusters", { name: "spare" });
   await api.reaches("ACTIVE", "/projects/web/clusters/shop");
-  const [file, report] = [join(lab.root, "schemathesis.toml"), join(lab.root, "junit.xml")];
+  const file = join(lab.root, "schemathesis.toml");
+  const report = join(lab.root, "junit.xml");
   writeFileSync(file, configuration((await api.call("POST /projects/web/plans", { name: "shop" })).id));
 
   const { code, stdout, stderr } = await run(process.execPath, [

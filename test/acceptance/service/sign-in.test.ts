@@ -83,19 +83,23 @@ beforeAll(async () => {
   // At once, because the ports of their redirect URIs are free only until some connection takes them.
   tokens = [await partners.token("repo:acme/web"), await partners.token("repo:rival/web"), await others.token("repo:acme/web")];
   const tls = await selfSigned("127.0.0.1");
-  [odd, forbidden] = [await oddHost(tls), await oddHost(tls)];
+  odd = await oddHost(tls);
+  forbidden = await oddHost(tls);
   web = await lab.project("acme/web");
   await lab.project("acme/shop");
   await lab.project("rival/web");
   const hostOf = ({ url, ca }: Issuer) => ({ origin: url, ca });
   const organizations = {
     acme: {
-      ...{ projects: {}, issuer_hosts: [hostOf(staff), hostOf(partners), { origin: odd.origin, ca: odd.ca }] },
+      projects: {},
+      issuer_hosts: [hostOf(staff), hostOf(partners), { origin: odd.origin, ca: odd.ca }],
       issuers: { staff: { url: staff.url, client_id: "paas", client_secret_from_env: "SECRET" } },
       bindings: [{ issuer: "staff", group: "owners", role: "owner" }],
     },
     rival: {
-      ...{ projects: {}, issuer_hosts: [hostOf(others)], issuers: { sso: { url: others.url, client_id: "paas" } } },
+      projects: {},
+      issuer_hosts: [hostOf(others)],
+      issuers: { sso: { url: others.url, client_id: "paas" } },
       bindings: [{ issuer: "sso", group: "developers", role: "viewer", project: "web" }],
     },
   };
@@ -214,9 +218,15 @@ describe("signing in", () => {
 describe("the AWS CLI", () => {
   const file = (name: string): string => join(lab.root, name);
   const env = (more: Record<string, string> = {}) => ({
-    ...{ AWS_CONFIG_FILE: file("aws-config"), AWS_SHARED_CREDENTIALS_FILE: "/dev/null", AWS_EC2_METADATA_DISABLED: "true" },
-    ...{ HOME: file("home"), KUBECACHEDIR: "", BROWSER: file("browser") },
-    ...{ NO_PROXY: "127.0.0.1", no_proxy: "127.0.0.1", ...more },
+    AWS_CONFIG_FILE: file("aws-config"),
+    AWS_SHARED_CREDENTIALS_FILE: "/dev/null",
+    AWS_EC2_METADATA_DISABLED: "true",
+    HOME: file("home"),
+    KUBECACHEDIR: "",
+    BROWSER: file("browser"),
+    NO_PROXY: "127.0.0.1",
+    no_proxy: "127.0.0.1",
+    ...more,
   });
   let program: string;
   const aws = (words: string, more?: Record<string, string>) => run(program, words.split(" "), { env: env(more) });
@@ -278,7 +288,8 @@ describe("the AWS CLI", () => {
       role: "admin",
       trust: [{ issuer: "partners", subject: "repo:acme/*" }],
     });
-    const [[token, another, foreign], arn] = [tokens, `arn:aws:iam::${web.id}:role/deploy`];
+    const [token, another, foreign] = tokens;
+    const arn = `arn:aws:iam::${web.id}:role/deploy`;
     secrets.push(token);
     writeFileSync(file("token"), token);
     const variables = {
@@ -302,8 +313,12 @@ describe("the AWS CLI", () => {
       signature: await refusal([head, another.split(".")[1], signature].join(".")),
       text: await refusal("x"),
     }).toEqual({
-      ...{ subject: "AccessDenied", issuer: "AccessDenied", audience: "InvalidIdentityToken" },
-      ...{ account: "AccessDenied", signature: "InvalidIdentityToken", text: "InvalidIdentityToken" },
+      subject: "AccessDenied",
+      issuer: "AccessDenied",
+      audience: "InvalidIdentityToken",
+      account: "AccessDenied",
+      signature: "InvalidIdentityToken",
+      text: "InvalidIdentityToken",
     });
   });
 });

@@ -76,7 +76,8 @@ const changed = ["-var=kubernetes=1.36", "-var=size=3"];
 
 beforeAll(async () => {
   lab = await startLab();
-  const [service, { keys }] = [await lab.start("--lease", "60s"), await lab.project("acme/web")];
+  const service = await lab.start("--lease", "60s");
+  const { keys } = await lab.project("acme/web");
   eks = eksClient(service.url, keys.admin);
   const cwd = join(lab.root, "stack");
   mkdirSync(join(cwd, "plugins"), { recursive: true });

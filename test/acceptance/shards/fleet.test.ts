@@ -32,7 +32,10 @@ function write(stack: string, resource: object): void {
 
 const prices = { currency: "EUR", base_hour: "0.01", cpu_core_hour: 0.03, memory_gib_hour: "0.004", disk_gib_hour: "0.0001" };
 const shard = (name: string, settings: object): object => ({
-  ...{ name, access: api.access, gateway: { addresses: ["10.97.0.11"], cidr: "10.97.0.0/24" }, ...settings },
+  name,
+  access: api.access,
+  gateway: { addresses: ["10.97.0.11"], cidr: "10.97.0.0/24" },
+  ...settings,
   pricing: [{ valid_from: "2026-01-01", ...prices, dedicated_member_hour: "0.02" }],
 });
 const shards = (old: object): void =>

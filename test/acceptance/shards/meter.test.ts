@@ -84,7 +84,11 @@ beforeEach(reset);
 const clientWith = (transport: Transport): KubeClient => clientOver(transport, api.access.endpoint);
 const meter = (transport = account, to: UsageTarget = target): Meter =>
   new Meter({
-    ...{ shard, client: clientWith(transport), intervalMs: 30_000, now: () => now, target: () => to },
+    shard,
+    client: clientWith(transport),
+    intervalMs: 30_000,
+    now: () => now,
+    target: () => to,
     readKubelet: kubeletReader((endpoint) => accountTransport(endpoint, accountFolder())),
   });
 
@@ -103,8 +107,13 @@ async function total(months = ["2026-11", "2026-12"], source: UsageSource = { sh
 }
 
 const charged = (seconds: number): HostedHour => ({
-  ...{ seconds, free_seconds: 0, gap_seconds: 0, member_seconds: seconds },
-  ...{ cpu_milliseconds: seconds * 500, memory_byte_seconds: seconds * gib, disk_mib_seconds: seconds * 2048 },
+  seconds,
+  free_seconds: 0,
+  gap_seconds: 0,
+  member_seconds: seconds,
+  cpu_milliseconds: seconds * 500,
+  memory_byte_seconds: seconds * gib,
+  disk_mib_seconds: seconds * 2048,
 });
 
 it("charges the Kubernetes containers, splits at midnight, and closes the day immutably and in the backup target", async () => {
@@ -135,7 +144,10 @@ it.each(["before", "after"])("counts each second and each CPU millisecond once i
     killed = false;
     for (let round = 0; round < 6; round += 1) {
       await after(round === 0 ? 0 : 30, one, round === 1 || round === 5);
-      if (writes === fatal && !killed) [one, killed] = [meter(), true];
+      if (writes === fatal && !killed) {
+        one = meter();
+        killed = true;
+      }
     }
     if (!killed) one = meter();
     await after(30, one);
@@ -166,7 +178,8 @@ it("counts once with two meters, whether they take turns or write at the same mo
 });
 
 it("leaves no gap when it starts before the meter that it replaces has stopped", async () => {
-  const [old, next] = [meter(), meter()];
+  const old = meter();
+  const next = meter();
   await after(0, old);
   await after(10, next);
   await after(10, old, true);

@@ -51,7 +51,8 @@ export async function withSubject<T>(shape: Shape, signal: AbortSignal, use: (su
   await new Promise<void>((done) => endpoint.listen(0, "127.0.0.1", done));
   const dir = mkdtempSync(join(tmpdir(), "honest-bench-"));
   const clusters = clustersOf(shape, (endpoint.address() as AddressInfo).port);
-  const [input, stack] = [join(dir, "clusters.json"), join(dir, "stacks/bench/cdk.tf.json")];
+  const input = join(dir, "clusters.json");
+  const stack = join(dir, "stacks/bench/cdk.tf.json");
 
   const synth = (): Promise<SynthCost> => child("growth-synth-child.mjs", [input, dir], signal);
 
@@ -77,8 +78,10 @@ export async function withSubject<T>(shape: Shape, signal: AbortSignal, use: (su
         await prepare(kind, folder);
         const plan = (which: string): Promise<PlanCost> => child("growth-plan-child.ts", [folder, which], signal);
         return {
-          ...{ resources: resourcesIn(join(folder, "main.tf.json")), stateMib: statSync(join(folder, "terraform.tfstate")).size / 2 ** 20 },
-          ...{ first: await plan("first"), empty: await plan("empty") },
+          resources: resourcesIn(join(folder, "main.tf.json")),
+          stateMib: statSync(join(folder, "terraform.tfstate")).size / 2 ** 20,
+          first: await plan("first"),
+          empty: await plan("empty"),
         };
       },
     });

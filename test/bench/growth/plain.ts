@@ -19,7 +19,10 @@ export const plainConfiguration = (count: number): object => ({
 export const plainState = (count: number): object =>
   stateWith(
     upTo(count).map((n) => ({
-      ...{ mode: "managed", type: "terraform_data", name: `r${n}`, provider: 'provider["terraform.io/builtin/terraform"]' },
+      mode: "managed",
+      type: "terraform_data",
+      name: `r${n}`,
+      provider: 'provider["terraform.io/builtin/terraform"]',
       instances: [
         {
           schema_version: 0,

@@ -19,7 +19,8 @@ export type Nodes = Record<string, Record<string, NodeFacts>>;
 
 let created = 0;
 const cloudResource = ({ name, schema }: Resource): Resource => ({
-  ...{ name, schema },
+  name,
+  schema,
   plan: async ({ prior, proposed, config }) => ({ planned: proposed && prior ? kept(proposed, prior, config ?? {}) : proposed }),
   async create({ planned }) {
     created += 1;

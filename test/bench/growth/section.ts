@@ -58,7 +58,9 @@ const planRows = (growth: Growth): readonly (readonly string[])[] =>
       const pair = growth[dimension][kind];
       if (pair === undefined) return [];
       return (["first", "empty"] as const).map((plan) => [
-        ...[span(pair, dimension), kind, plan],
+        span(pair, dimension),
+        kind,
+        plan,
         kind === "plain" ? "" : cell(pair, (one) => one[plan].provider.cpu, 1),
         cell(pair, (one) => one[plan].terraform.cpu, 1),
         cell(pair, (one) => (kind === "plain" ? one[plan].terraform : together(one[plan])).mib, 0),

@@ -33,8 +33,12 @@ export const clustersOf = ({ clusters, groups, workers }: Shape, port: number): 
   upTo(clusters).map((n) => ({
     name: `c${n}`,
     input: {
-      ...{ name: `c${n}`, version: "1.36.3", iaas: { local: { published_port: port } }, deletion_protection: false },
-      ...{ vpc_config: { cidr: "10.98.0.0/16" }, kubernetes_network_config: { pod_ipv4_cidr: "10.128.0.0/9" } },
+      name: `c${n}`,
+      version: "1.36.3",
+      iaas: { local: { published_port: port } },
+      deletion_protection: false,
+      vpc_config: { cidr: "10.98.0.0/16" },
+      kubernetes_network_config: { pod_ipv4_cidr: "10.128.0.0/9" },
       control_plane: { replicas: 3, zones: ["a", "b", "c"] },
     },
     groups: Object.fromEntries(upTo(groups).map((g) => [`g${g}`, { scaling_config: { desired_size: workers }, zones: ["a", "b", "c"] }])),

@@ -22,7 +22,11 @@ const registry = "registry.terraform.io";
 const terraformVersion = "1.8.0";
 
 export const stateWith = (resources: readonly object[]): object => ({
-  ...{ version: 4, terraform_version: terraformVersion, serial: 1, lineage: randomUUID(), outputs: {} },
+  version: 4,
+  terraform_version: terraformVersion,
+  serial: 1,
+  lineage: randomUUID(),
+  outputs: {},
   resources,
 });
 
@@ -36,8 +40,12 @@ export async function constructsState(provider: Provider, clusters: readonly Clu
   for (const { name, input, groups } of clusters) {
     const writer = new InventoryWriter({});
     const { diagnostics } = await reconcile({
-      ...{ resources: evaluateWhole(specOf({ ...input, node_groups: groups }, name)).resources, writer, tracksCluster },
-      ...{ outside: () => undefined, log: () => undefined, signal: new AbortController().signal },
+      resources: evaluateWhole(specOf({ ...input, node_groups: groups }, name)).resources,
+      writer,
+      tracksCluster,
+      outside: () => undefined,
+      log: () => undefined,
+      signal: new AbortController().signal,
       vendorsOf: () => {
         const vendor = inProcessVendor(provider.resources, testContext());
         return () => vendor;

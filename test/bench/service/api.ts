@@ -66,7 +66,8 @@ export const serviceApi: Section<ServiceApi> = {
   async measure({ rounds = 7, say, signal }) {
     const undo: (() => Promise<unknown>)[] = [];
     try {
-      const [few, many] = [await populated(50, undo), await populated(5_000, undo)];
+      const few = await populated(50, undo);
+      const many = await populated(5_000, undo);
       const emulator = await startEmulator("us-east-1");
       undo.push(() => emulator.close());
       await send(await signed(emulator.origin, few.key, "CreateCluster", newCluster("c0")));
@@ -83,10 +84,15 @@ export const serviceApi: Section<ServiceApi> = {
       }
       const of = (server: "moto" | "few" | "many", figure: keyof Load): readonly number[] => taken.map((one) => one[server][figure]);
       return {
-        ...{ service: figures(of("few", "perSecond")), moto: figures(of("moto", "perSecond")) },
+        service: figures(of("few", "perSecond")),
+        moto: figures(of("moto", "perSecond")),
         share: ratios(of("moto", "perSecond"), of("few", "perSecond")),
-        ...{ few: figures(of("few", "p99")), many: figures(of("many", "p99")), growth: ratios(of("many", "p99"), of("few", "p99")) },
-        ...{ idleMb, loadedMb: residentMb(many.served), bytesPerCluster: many.bytes },
+        few: figures(of("few", "p99")),
+        many: figures(of("many", "p99")),
+        growth: ratios(of("many", "p99"), of("few", "p99")),
+        idleMb,
+        loadedMb: residentMb(many.served),
+        bytesPerCluster: many.bytes,
       };
     } finally {
       for (const step of undo.reverse()) await step();

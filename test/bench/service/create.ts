@@ -54,13 +54,11 @@ function cpuSeconds({ child }: Served): number {
 }
 
 async function checkCosts({ db, vault }: Lab, served: Served, { id, project_id }: Resource, signal: AbortSignal) {
-  const [before, due] = [
-    cpuSeconds(served),
-    db
-      .updateTable("checks")
-      .set({ drift_due: new Date(0), drift_at: null })
-      .returning("cluster_id"),
-  ];
+  const before = cpuSeconds(served);
+  const due = db
+    .updateTable("checks")
+    .set({ drift_due: new Date(0), drift_at: null })
+    .returning("cluster_id");
   while (!(await due.executeTakeFirst())) await systemClock.sleep(250, signal);
   const done = db.selectFrom("checks").select("cluster_id").where("drift_at", "is not", null);
   while (!signal.aborted && !(await done.executeTakeFirst())) await systemClock.sleep(250, signal);
@@ -69,7 +67,8 @@ async function checkCosts({ db, vault }: Lab, served: Served, { id, project_id }
   const state = await readState(db, { clusterId: id, cipher: await vault.cipher(db, project_id) });
   const access = stateEntries(state).get(clusterAddress)?.attributes.admin_access as Access;
   await probeCluster(access, false, signal);
-  const [begun, count] = [process.cpuUsage(), 50];
+  const begun = process.cpuUsage();
+  const count = 50;
   for (let n = 0; n < count; n += 1) if (!(await probeCluster(access, false, signal)).reachable) throw new Error("a health check failed");
   const { user, system } = process.cpuUsage(begun);
   return { drift, health: (user + system) / 1e6 / count };
@@ -111,7 +110,8 @@ export const serviceCreate: Section<ServiceCreate> = {
         say(JSON.stringify(pairs.at(-1)));
       }
       const of = (key: keyof (typeof pairs)[number]): readonly number[] => pairs.map((one) => one[key]);
-      const [api, plain] = [of("api"), of("plain")];
+      const api = of("api");
+      const plain = of("plain");
       return {
         api: figures(api),
         plain: figures(plain),

@@ -86,7 +86,10 @@ export const bootstrap: HostedScenario = {
 
     it("calls an admission webhook in the cluster", async () => {
       const webhook = {
-        ...{ name: "probe.example.org", admissionReviewVersions: ["v1"], sideEffects: "None", objectSelector: { matchLabels: { name } } },
+        name: "probe.example.org",
+        admissionReviewVersions: ["v1"],
+        sideEffects: "None",
+        objectSelector: { matchLabels: { name } },
         clientConfig: { caBundle, service: { name, namespace: "default" } },
         rules: [{ apiGroups: [""], apiVersions: ["v1"], operations: ["CREATE"], resources: ["configmaps"] }],
       };

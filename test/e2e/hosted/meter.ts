@@ -36,7 +36,8 @@ export const meter: HostedScenario = {
   tests(hosting) {
     it("meters CPU time across restarts of the meter, never above the cgroups' counters, and shows it in honest-paas usage", async () => {
       const { kubectl } = hosting.management.cluster;
-      const [shard, cluster] = [hosting.shard.handle.name, hosting.tenant.name];
+      const shard = hosting.shard.handle.name;
+      const cluster = hosting.tenant.name;
       const own = ["-n", shardNamespace(shard)];
       const pod: Pod = JSON.parse(await kubectl("-n", hostedNamespace(shard, cluster), "get", "pod", "member-a-0", "-o", "json"));
       /** A meter that is stopped writes its records. Its replacement starts at once, so for a moment there are two. */

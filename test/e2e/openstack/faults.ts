@@ -84,7 +84,8 @@ export function faults(stage: Stage): void {
   it("names a lack of hosts for the flavor", async ({ onTestFinished }) => {
     const { admin } = stage.cloud;
     const flavor = (await admin.list("compute", "/flavors", "flavors")).find(({ name }) => name === "m1.medium");
-    const [specs, trait] = [`/flavors/${flavor?.id}/os-extra_specs`, "trait:HW_GPU_API_VULKAN"];
+    const specs = `/flavors/${flavor?.id}/os-extra_specs`;
+    const trait = "trait:HW_GPU_API_VULKAN";
     await admin.send("POST", "compute", specs, { extra_specs: { [trait]: "required" } });
     onTestFinished(() => admin.send("DELETE", "compute", `${specs}/${trait}`));
     await expectServersToFail(stage, /No valid host was found/);

@@ -43,7 +43,8 @@ except OSError as error:
   it("drops packets whose source address is not the port's", async () => {
     const { cloud } = stage;
     // the API's port admits the whole subnet, so only port security stands in the way
-    const [target, foreign] = [addressOf(await cloud.server(first)), "10.98.0.250"];
+    const target = addressOf(await cloud.server(first));
+    const foreign = "10.98.0.250";
     const [port] = await cloud.member.list("network", `/ports?device_id=${(await cloud.server(worker)).id}`, "ports");
     const allow = (...addresses: readonly string[]) =>
       cloud.member.send("PUT", "network", `/ports/${port?.id}`, {

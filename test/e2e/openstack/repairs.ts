@@ -15,7 +15,8 @@ export function repairs(stage: Stage): void {
 
   /** A member that had lost its data would have joined again under a new id. */
   async function expectReplacedWithVolume(name: string, change: () => Promise<void>): Promise<void> {
-    const [old, members] = [await stage.cloud.server(name), await etcdMembers()];
+    const old = await stage.cloud.server(name);
+    const members = await etcdMembers();
     await change();
     const replacement = await stage.cloud.server(name);
     expect(replacement.id).not.toBe(old.id);

@@ -26,7 +26,9 @@ export const access: Scenario = {
         await run("docker", ["inspect", "-f", "{{range .NetworkSettings.Networks}}{{.Gateway}}{{end}}", machine])
       ).stdout.trim();
       const start = () => startIssuer(gateway, { ann: ["dev"], eve: ["system:masters"] });
-      [corp, partner, third] = [await start(), await start(), await start()];
+      corp = await start();
+      partner = await start();
+      third = await start();
       server = JSON.parse((await cluster.project.terraform(["output", "-json", "honest_access"])).stdout);
       started = await apiServerId();
     });
@@ -37,7 +39,9 @@ export const access: Scenario = {
 
     it("accepts two issuers at once, and gives a group its role and no more", async () => {
       await cluster.change({ accessConfig: { oidc: [entry("corp", corp), entry("partner", partner)], roleBindings } });
-      const [ann, namesake, eve] = [await corp.token("ann"), await partner.token("ann"), await corp.token("eve")];
+      const ann = await corp.token("ann");
+      const namesake = await partner.token("ann");
+      const eve = await corp.token("eve");
       expect(await whoIs(server, ann)).toEqual(["corp:ann", "corp:dev"]);
       expect(await whoIs(server, namesake)).toEqual(["partner:ann", "partner:dev"]);
       expect(await whoIs(server, await third.token("ann"))).toBe(401);
@@ -65,7 +69,8 @@ export const access: Scenario = {
     });
 
     it("adds and removes an issuer while another is down, without a restart, and reports that one", async () => {
-      const [removed, waiting] = [await corp.token("bob"), await partner.token("bob")];
+      const removed = await corp.token("bob");
+      const waiting = await partner.token("bob");
       await partner.stop();
       const output = await cluster.change({ accessConfig: { oidc: [entry("partner", partner), entry("third", third)] } });
       expect(output.replace(/\s+/g, " ")).toContain("OIDC issuer partner is unreachable");
@@ -80,7 +85,8 @@ export const access: Scenario = {
     });
 
     it("keeps a Secret's value out of etcd and out of the audit log", async () => {
-      const [name, canary] = [`canary-${Date.now()}`, randomUUID()];
+      const name = `canary-${Date.now()}`;
+      const canary = randomUUID();
       await cluster.create({ apiVersion: "v1", kind: "Secret", metadata: { name }, stringData: { value: canary } });
       const encoded = await cluster.kubectl("get", "secret", name, "-o", "jsonpath={.data.value}");
       expect(atob(encoded)).toBe(canary);

@@ -18,8 +18,11 @@ export const catalogue: Scenario = {
       const name = "local-path";
       const claim = { storageClassName: name, accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Mi" } } };
       const container = {
-        ...{ name, image: componentImages.debian, command: ["sh", "-c", "echo kept > /data/file && cat /data/file"] },
-        ...{ securityContext: { runAsUser: 1234 }, volumeMounts: [{ name, mountPath: "/data" }] },
+        name,
+        image: componentImages.debian,
+        command: ["sh", "-c", "echo kept > /data/file && cat /data/file"],
+        securityContext: { runAsUser: 1234 },
+        volumeMounts: [{ name, mountPath: "/data" }],
       };
       const pod = { restartPolicy: "Never", containers: [container], volumes: [{ name, persistentVolumeClaim: { claimName: name } }] };
       await cluster.create(

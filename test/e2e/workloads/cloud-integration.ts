@@ -13,7 +13,8 @@ export const cloudIntegration: Scenario = {
     const { kubectl, name } = cluster;
     const owned = async (...args: string[]) =>
       (await run("docker", [...args, "-q", "--filter", `label=honest-paas.dev/cluster=${name}`])).stdout;
-    let [address, worker] = ["", ""];
+    let address = "";
+    let worker = "";
 
     it("gives workers the cloud's provider ID and labels", async () => {
       const [node] = JSON.parse(await kubectl("get", "nodes", "-l", "honest-paas.dev/pool=general", "-o", "json")).items;

@@ -36,7 +36,9 @@ export const crd = (kind: string, versions: Readonly<Record<string, boolean>> = 
     scope: "Namespaced",
     names: { kind, plural: `${kind.toLowerCase()}s` },
     versions: Object.entries(versions).map(([name, served], n) => ({
-      ...{ name, served, storage: n === 0 },
+      name,
+      served,
+      storage: n === 0,
       schema: { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } },
     })),
   },

@@ -44,7 +44,9 @@ export const configMapOf = (name: string, data: object, metadata: object = {}) =
 });
 
 export const deploymentOf = (name: string, spec: object = {}) => ({
-  ...{ apiVersion: "apps/v1", kind: "Deployment", metadata: { name } },
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: { name },
   spec: {
     replicas: 1,
     selector: { matchLabels: { app: name } },
@@ -84,7 +86,9 @@ export interface JobController {
 }
 
 export function jobController(api: ApiServer, namespace: string): JobController {
-  const [started, outcomes, seen] = [[] as string[], new Map<string, "fails" | "hangs">(), new Set<string | undefined>()];
+  const started = [] as string[];
+  const outcomes = new Map<string, "fails" | "hangs">();
+  const seen = new Set<string | undefined>();
   let running = true;
   const loop = async (): Promise<void> => {
     for (; running; await pause(100)) {

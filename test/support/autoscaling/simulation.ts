@@ -21,7 +21,13 @@ import { answer } from "../stand-in-cluster.js";
 import { FakeCloud, type FakeMachine } from "./fake-cloud.js";
 
 export const revisionOf = (id: string, over: Partial<PoolRevision> = {}): PoolRevision => ({
-  ...{ id, version: "1.36.3", instanceTypes: ["2x4096"], image: "image", rootDiskGib: 20, extraDisks: [], maxPods: 110 },
+  id,
+  version: "1.36.3",
+  instanceTypes: ["2x4096"],
+  image: "image",
+  rootDiskGib: 20,
+  extraDisks: [],
+  maxPods: 110,
   boot: {
     before: "",
     after: "",
@@ -37,8 +43,16 @@ export const poolDocument = (over: Partial<PoolDocument> = {}): PoolDocument => 
   maxSize: 6,
   zones: { a: { labels: { tier: "web" }, template: {} }, b: { labels: { tier: "web" }, template: {} } },
   revision: revisionOf("r1"),
-  ...{ spot: false, tags: {}, taints: [], accelerator: null, repairAfterMinutes: null, drainTimeoutSec: 600, window: null },
-  ...{ maxSurge: 1, maxUnavailable: 1, maxUnavailablePercentage: null },
+  spot: false,
+  tags: {},
+  taints: [],
+  accelerator: null,
+  repairAfterMinutes: null,
+  drainTimeoutSec: 600,
+  window: null,
+  maxSurge: 1,
+  maxUnavailable: 1,
+  maxUnavailablePercentage: null,
   ...over,
 });
 

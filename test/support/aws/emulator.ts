@@ -61,8 +61,10 @@ export async function startEmulator(region: string): Promise<Emulator> {
   const emulator: Emulator = {
     origin: `http://127.0.0.1:${port}`,
     environment: {
-      ...{ AWS_ENDPOINT_URL: `http://127.0.0.1:${doorPort}`, AWS_EC2_METADATA_DISABLED: "true" },
-      ...{ AWS_ACCESS_KEY_ID: "test", AWS_SECRET_ACCESS_KEY: "test" },
+      AWS_ENDPOINT_URL: `http://127.0.0.1:${doorPort}`,
+      AWS_EC2_METADATA_DISABLED: "true",
+      AWS_ACCESS_KEY_ID: "test",
+      AWS_SECRET_ACCESS_KEY: "test",
     },
     fate: () => "answered",
     async ask(service, request, element) {

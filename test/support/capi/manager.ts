@@ -35,7 +35,8 @@ export async function startCoreManager({ client, folder, kubeconfig }: ApiServer
   const { cert, key } = issueCertificate({ subject: { commonName: "webhook" }, issuer, serverName: "127.0.0.1", ...validity });
   writeFileSync(join(folder, "tls.crt"), cert);
   writeFileSync(join(folder, "tls.key"), key, { mode: 0o600 });
-  const [port, health] = [await freePort(), `127.0.0.1:${await freePort()}`];
+  const port = await freePort();
+  const health = `127.0.0.1:${await freePort()}`;
   const at = (route: string) => ({ url: `https://127.0.0.1:${port}${route}`, caBundle: btoa(issuer.cert) });
 
   const conversion = { strategy: "Webhook", webhook: { conversionReviewVersions: ["v1"], clientConfig: at("/convert") } };

@@ -47,8 +47,10 @@ export const capiKey = (kind: string, name: string): ObjectKey => ({
 
 /** `honest-paas capi ARGS`. It ends by itself or by `stop`. */
 export function capi(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
-  const [ending, text] = [new AbortController(), { out: [] as string[], log: [] as string[] }];
-  const [out, say] = [(chunk: string) => void text.out.push(chunk), (line: string) => void text.log.push(line)];
+  const ending = new AbortController();
+  const text = { out: [] as string[], log: [] as string[] };
+  const out = (chunk: string) => void text.out.push(chunk);
+  const say = (line: string) => void text.log.push(line);
   const code = main(capiCommands, ["capi", ...args], { out, say, env, cwd: "/", signal: ending.signal, terminal: false }, "0.0.0");
   return {
     text,
@@ -71,7 +73,8 @@ export async function startProvider({ client, access, folder }: ApiServer, endpo
   const account = { apiVersion: "v1", kind: "ServiceAccount", name: "honest-paas-capi", namespace: "honest-paas-capi" };
   const issued = succeeded(await client.post(account, "token", { apiVersion: "authentication.k8s.io/v1", kind: "TokenRequest", spec: {} }));
   const kubeconfig = {
-    ...{ "current-context": "c", contexts: [{ name: "c", context: { cluster: "c", user: "c" } }] },
+    "current-context": "c",
+    contexts: [{ name: "c", context: { cluster: "c", user: "c" } }],
     clusters: [{ name: "c", cluster: { server: access.endpoint, "certificate-authority-data": btoa(access.ca_bundle) } }],
     users: [{ name: "c", user: { token: objectAt(issued as Json, "status").token } }],
   };
@@ -87,7 +90,9 @@ export async function startWorkload(lab: Pick<Lab, "db" | "root">, name: string)
   // The URL names the gateway of a Docker network, which the fake does not create. The lab also listens on loopback.
   const server = Object.assign(new URL(String(url)), { hostname: "127.0.0.1" }).href;
   const webhook = {
-    ...{ "current-context": "w", contexts: [{ name: "w", context: { cluster: "w", user: "w" } }], users: [{ name: "w", user: {} }] },
+    "current-context": "w",
+    contexts: [{ name: "w", context: { cluster: "w", user: "w" } }],
+    users: [{ name: "w", user: {} }],
     clusters: [{ name: "w", cluster: { server, "certificate-authority-data": btoa(String(ca)) } }],
   };
   const file = join(lab.root, "webhook.json");

@@ -27,7 +27,10 @@ export function configuration(operation: Operation, timeouts: object | null = nu
           access: { endpoint: "https://127.0.0.1:1" },
           vpc_config: { egress: "none" },
           control_plane: {
-            ...{ replicas: 1, zones: ["nova"], instance_type: "m1.large", image: image(replaced ? 2 : 1) },
+            replicas: 1,
+            zones: ["nova"],
+            instance_type: "m1.large",
+            image: image(replaced ? 2 : 1),
             etcd_volume: { size_gib: 10 },
           },
           ...(at >= operations.indexOf("update") ? { tags: { team: "web" } } : {}),
@@ -37,7 +40,10 @@ export function configuration(operation: Operation, timeouts: object | null = nu
       },
       honest_node_group: {
         web: {
-          ...{ cluster: "$" + "{honest_cluster.this.handle}", name: "web", instance_types: ["m1.small"], zones: ["nova"] },
+          cluster: "$" + "{honest_cluster.this.handle}",
+          name: "web",
+          instance_types: ["m1.small"],
+          zones: ["nova"],
           image: image(replaced ? 2 : 1),
           scaling_config: { desired_size: at >= operations.indexOf("update") ? 2 : 1 },
         },

@@ -23,7 +23,14 @@ async function program(mirror: string, source: string, version: string, entry: s
   const folder = join(mirror, registry, source, version, platform);
   const name = source.slice(source.lastIndexOf("/") + 1);
   await build({
-    ...{ config: false, silent: true, clean: false, platform: "node", target: "node20", format: ["cjs"], shims: true, splitting: false },
+    config: false,
+    silent: true,
+    clean: false,
+    platform: "node",
+    target: "node20",
+    format: ["cjs"],
+    shims: true,
+    splitting: false,
     entry: { [name]: join(support, "chaos", entry) },
     outDir: join(folder, "lib"),
     outExtension: () => ({ js: ".cjs" }),

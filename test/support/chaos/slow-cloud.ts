@@ -134,8 +134,11 @@ export async function slowCloud(dice: Dice, slowness: Slowness): Promise<SlowClo
     const now = Date.now();
     const build = slowToBuild.includes(type) ? dice.between(slowness.buildMs / 4, slowness.buildMs) : 0;
     const object: CloudObject = {
-      ...{ id: typeof wanted === "string" ? wanted : randomUUID(), type, values },
-      ...{ listedAt: now + dice.between(0, slowness.listMs), readyAt: now + build },
+      id: typeof wanted === "string" ? wanted : randomUUID(),
+      type,
+      values,
+      listedAt: now + dice.between(0, slowness.listMs),
+      readyAt: now + build,
     };
     if (objects.has(object.id)) return { status: 409, body: `${object.id} is there already` };
     objects.set(object.id, object);
@@ -198,7 +201,11 @@ export async function slowCloud(dice: Dice, slowness: Slowness): Promise<SlowClo
   await new Promise<void>((listening) => server.listen(0, "127.0.0.1", listening));
   const cloud: SlowCloud = {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    ...{ objects, changes, looks, quota, faults },
+    objects,
+    changes,
+    looks,
+    quota,
+    faults,
     onChange: () => undefined,
     held: Promise.resolve(),
     async idle() {

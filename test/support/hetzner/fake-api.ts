@@ -22,7 +22,8 @@ function selected(project: HetznerProject, collection: string, query: URLSearchP
   const all = project
     .all(collection)
     .filter((one) => (one.labels as Fields)[key] === value && one.name === (query.get("name") ?? one.name));
-  const [page, per_page] = [Number(query.get("page") ?? 1), Math.min(50, Number(query.get("per_page") ?? 25))];
+  const page = Number(query.get("page") ?? 1);
+  const per_page = Math.min(50, Number(query.get("per_page") ?? 25));
   const pagination = { page, per_page, next_page: page * per_page < all.length ? page + 1 : null, total_entries: all.length };
   return { [collection]: all.slice((page - 1) * per_page, page * per_page), meta: { pagination } };
 }

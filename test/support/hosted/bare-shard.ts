@@ -38,8 +38,16 @@ export const addNode = (
   );
 
 export const tenantOf = (shard: string, cluster: string, over: Partial<Tenant> = {}): Tenant => ({
-  ...{ cluster, uid: `uid-${cluster}`, namespace: hostedNamespace(shard, cluster), account: cluster },
-  ...{ size: "small", replicas: 1, version: "1.36.3", moving: false, portSet: 0, ...over },
+  cluster,
+  uid: `uid-${cluster}`,
+  namespace: hostedNamespace(shard, cluster),
+  account: cluster,
+  size: "small",
+  replicas: 1,
+  version: "1.36.3",
+  moving: false,
+  portSet: 0,
+  ...over,
 });
 
 export async function claim(client: KubeClient, shard: string, tenant: Tenant): Promise<Claim> {

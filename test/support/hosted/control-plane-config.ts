@@ -11,9 +11,15 @@ export const samplePki = createPki("demo", 87_600);
 
 export const controlPlaneConfig = (over: ObjectValue): ObjectValue => ({
   ...Object.fromEntries(Object.keys(controlPlaneSchema.attributes).map((name) => [name, null])),
-  ...{ cluster: "demo", shard: "one", namespace: "hcp-one-demo", version: "1.36.3", pki: bundleText(samplePki) },
-  ...{ endpoint_name: "api.demo.honest.internal", endpoint_addresses: ["10.0.0.10"] },
-  ...{ pod_ipv4_cidr: "10.244.0.0/16", service_ipv4_cidr: "10.96.0.0/16" },
+  cluster: "demo",
+  shard: "one",
+  namespace: "hcp-one-demo",
+  version: "1.36.3",
+  pki: bundleText(samplePki),
+  endpoint_name: "api.demo.honest.internal",
+  endpoint_addresses: ["10.0.0.10"],
+  pod_ipv4_cidr: "10.244.0.0/16",
+  service_ipv4_cidr: "10.96.0.0/16",
   ...over,
 });
 

@@ -34,7 +34,8 @@ export async function fakeKubelet({ folder }: ApiServer, now: () => number): Pro
     const pods = [...kubelet.pods].map(([uid, containers]) => ({
       podRef: { uid },
       containers: containers.map(({ name, started, cores, workingSetBytes }) => ({
-        ...{ name, startTime: seconds(started) },
+        name,
+        startTime: seconds(started),
         cpu: { time: seconds(at), usageCoreNanoSeconds: (at - started) * cores * 1e6 },
         memory: { time: seconds(at), workingSetBytes },
       })),
@@ -43,7 +44,9 @@ export async function fakeKubelet({ folder }: ApiServer, now: () => number): Pro
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const kubelet: FakeKubelet = {
-    ...{ port: (server.address() as AddressInfo).port, pods: new Map(), broken: false },
+    port: (server.address() as AddressInfo).port,
+    pods: new Map(),
+    broken: false,
     async close() {
       server.closeAllConnections();
       await once(server.close(), "close");

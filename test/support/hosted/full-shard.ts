@@ -64,13 +64,14 @@ function clusterResources(cluster: string, access: object): object {
     honest_hosted_slot: { this: { ...common, access, uid: ref("honest_pki.this.uid") } },
     honest_hosted_control_plane: {
       this: {
-        ...{ ...common, ...Object.fromEntries(fromSlot), management: access, pki: ref("honest_pki.this.bundle") },
-        ...{
-          endpoint_name: "api.internal",
-          endpoint_addresses: ["10.98.0.10"],
-          pod_ipv4_cidr: "10.244.0.0/16",
-          service_ipv4_cidr: "10.96.0.0/16",
-        },
+        ...common,
+        ...Object.fromEntries(fromSlot),
+        management: access,
+        pki: ref("honest_pki.this.bundle"),
+        endpoint_name: "api.internal",
+        endpoint_addresses: ["10.98.0.10"],
+        pod_ipv4_cidr: "10.244.0.0/16",
+        service_ipv4_cidr: "10.96.0.0/16",
       },
     },
   };
@@ -132,7 +133,8 @@ async function measureMeter(
     return (performance.now() - begun) / 1000;
   };
   await round(false);
-  const [observe, write] = [await round(false), await round(true)];
+  const observe = await round(false);
+  const write = await round(true);
   const charged = (await readUsage({ shard, client: api.client }, monthOf(clock.now() - 1000))).filter(({ hours }) =>
     Object.values(hours).some(({ seconds, cpu_milliseconds, disk_mib_seconds }) => seconds * cpu_milliseconds * disk_mib_seconds > 0),
   );
@@ -162,7 +164,8 @@ async function fill(cluster: KwokCluster, options: FullShardOptions): Promise<Fu
     return terraform;
   };
   const timeClusters = async (names: readonly string[]): Promise<Timings> => {
-    const [apply, plan] = [[] as number[], [] as number[]];
+    const apply = [] as number[];
+    const plan = [] as number[];
     for (const name of names) {
       const terraform = await stack(name, clusterResources(name, api.access));
       apply.push((await must(terraform("apply", "-auto-approve"))).ms / 1000);
@@ -193,7 +196,11 @@ async function fill(cluster: KwokCluster, options: FullShardOptions): Promise<Fu
   const fleet = (command: string): Promise<Finished> => run(process.execPath, [cli, "fleet", command], { cwd: api.folder, env });
   const metrics = await succeeded(api.client.raw("/metrics", { timeoutMs: 120_000 }));
   return {
-    ...{ first, last, refused, place: await fleet("place"), status: await fleet("status") },
+    first,
+    last,
+    refused,
+    place: await fleet("place"),
+    status: await fleet("status"),
     etcdBytes: Number(/^apiserver_storage_size_bytes\S* (\S+)$/m.exec(metrics)?.[1]),
     ...(await measureMeter(cluster, signal)),
   };

@@ -54,7 +54,8 @@ export async function startKwokCluster(nodes: number, log: (line: string) => voi
   };
   try {
     await inParallel([...Array(nodes).keys()], 8, async (n) => {
-      const [name, kubelet] = [`node-${n}`, await fakeKubelet(api, clock.now)];
+      const name = `node-${n}`;
+      const kubelet = await fakeKubelet(api, clock.now);
       kubelets.set(name, kubelet);
       const labels = { "kubernetes.io/hostname": name, "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "abc"[n % 3] };
       await addNode(api.client, name, { kubeletPort: kubelet.port, labels });

@@ -73,15 +73,24 @@ export async function membersIn(management: Management, name: string): Promise<M
   for (const objects of [[namespaceObject(claim)], slot]) expect(await applyAll(operation, objects)).toMatchObject({ ok: true });
   const port = nodePortOf(JSON.parse(await kubectl("get", "service", slotServices.api, "-o", "json")));
   let config = controlPlaneConfig({
-    ...{ cluster: name, shard: place.shard, namespace, management: barrier.access as ObjectValue, volume_gib: 2, born: false },
+    cluster: name,
+    shard: place.shard,
+    namespace,
+    management: barrier.access as ObjectValue,
+    volume_gib: 2,
+    born: false,
     pki: bundleText(pki),
   });
   const access: Access = {
-    ...{ endpoint: `https://${Object.values(barrier.members as object)[0]}:${port}`, server_name: String(config.endpoint_name) },
-    ...{ ca_bundle: pki.ca.cert, client_ca_cert: pki.clientCa.cert, client_ca_key: pki.clientCa.key },
+    endpoint: `https://${Object.values(barrier.members as object)[0]}:${port}`,
+    server_name: String(config.endpoint_name),
+    ca_bundle: pki.ca.cert,
+    client_ca_cert: pki.clientCa.cert,
+    client_ca_key: pki.clientCa.key,
   };
   const client = connect(access, { issue: issueClient });
-  let [state, held] = [null as ObjectValue | null, {} as Private];
+  let state = null as ObjectValue | null;
+  let held = {} as Private;
 
   async function plan(): Promise<ObjectValue> {
     if (state) ({ state, private: held = {} } = await resource.read({ state, private: held }, context));
@@ -101,14 +110,21 @@ export async function membersIn(management: Management, name: string): Promise<M
     (await read()).map(({ report }) => JSON.parse(report?.metadata.annotations?.[`honest-paas.dev/${note}`] ?? "{}"));
 
   return {
-    ...{ namespace, access, client, read, notes, kubectl },
+    namespace,
+    access,
+    client,
+    read,
+    notes,
+    kubectl,
     async apply(attributes) {
       config = { ...config, ...attributes };
       const planned = await plan();
       const response = await resource.create({ prior: state, planned, config, private: held }, context);
       const said = (response.diagnostics ?? []).map(({ summary, detail }) => `${summary}: ${detail}`);
       if (said.length > 0) throw new Error(said.join("\n"));
-      [state, held, config] = [response.state, response.private ?? {}, { ...config, born: true }];
+      state = response.state;
+      held = response.private ?? {};
+      config = { ...config, born: true };
       expect((await plan()).revision).toBe(state?.revision);
     },
     async whole(count) {

@@ -17,8 +17,11 @@ export const shardOn = (cloud: CloudName, name = "one") => ({
   name,
   access: managementAccess(),
   gateway: {
-    ...{ addresses: ["10.97.0.11", "10.97.0.12"], cidr: "10.97.0.0/24" },
-    ...{ network_id: theirs(cloud, "network"), subnet_id: theirs(cloud, "subnet", 7), cluster: "management" },
+    addresses: ["10.97.0.11", "10.97.0.12"],
+    cidr: "10.97.0.0/24",
+    network_id: theirs(cloud, "network"),
+    subnet_id: theirs(cloud, "subnet", 7),
+    cluster: "management",
   },
 });
 

@@ -40,7 +40,9 @@ function crdOf([kind, { group, plural, scope, spec }]: readonly [string, Kind]):
   const properties = { apiVersion: { type: "string" }, kind: { type: "string" }, metadata: { type: "object" }, spec };
   const versions = [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema: { type: "object", properties } } }];
   return {
-    ...{ apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition", metadata: { name: `${plural}.${group}` } },
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
+    metadata: { name: `${plural}.${group}` },
     spec: { group, scope, names: { kind, plural }, versions },
   };
 }
@@ -88,7 +90,9 @@ export async function startInfrastructure(namespace: string): Promise<Infrastruc
     return listed.value;
   };
   return {
-    ...{ client, kubeconfig: server.kubeconfig, list },
+    client,
+    kubeconfig: server.kubeconfig,
+    list,
     async everything(cluster) {
       const all = [...Object.keys(kinds), "Secret", "PersistentVolumeClaim"];
       const named = await Promise.all(

@@ -81,8 +81,17 @@ export async function applyPool(of: Pool, { source, cliConfig, env }: Terraform)
     workerId: worker,
     access: { cloud: mapping.name, cluster: spec.name, clusterUid: randomUUID(), settings, credentials },
     machine: {
-      ...{ pool: pool.group, revision: pool.release, zone: member.zone, template, instanceType, image, rootDiskGib },
-      ...{ extraDisks: pool.extraDisks, spot: pool.spot, userData, tags: spec.tags },
+      pool: pool.group,
+      revision: pool.release,
+      zone: member.zone,
+      template,
+      instanceType,
+      image,
+      rootDiskGib,
+      extraDisks: pool.extraDisks,
+      spot: pool.spot,
+      userData,
+      tags: spec.tags,
     },
   };
 }

@@ -52,7 +52,8 @@ export async function deleteAll(cloud: MachineCloud, interval: number): Promise<
 export function machineContract(rigOf: () => Rig): void {
   it("creates a machine once, lists it after a restart, and deletes it with its disks and ports", async () => {
     const { access, connect, machine: wanted, objects, interval } = rigOf();
-    const [manager, before] = [connect(access, "manager"), await objects()];
+    const manager = connect(access, "manager");
+    const before = await objects();
     expect(must(await manager.list(signal)), "a machine of Terraform is not elastic").toEqual([]);
     const machine = { ...wanted, name: newName() };
     const { name, pool, revision, zone, instanceType } = machine;
@@ -75,7 +76,8 @@ export function machineContract(rigOf: () => Rig): void {
 
   it("lets the provider delete a pool's machines while the cluster is dead, and no other pool's", async () => {
     const { access, connect, machine, interval } = rigOf();
-    const [manager, cloud] = [connect(access, "manager"), connect(access, "provider")];
+    const manager = connect(access, "manager");
+    const cloud = connect(access, "provider");
     for (const pool of [machine.pool, "other"]) must(await manager.create({ ...machine, pool, name: newName() }, signal));
     const unreachable = async () => ({ ok: false, failure: { kind: "unreachable", message: "connection refused" } });
     const client = new Proxy({} as KubeClient, { get: () => unreachable });

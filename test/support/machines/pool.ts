@@ -27,12 +27,15 @@ export function poolInput(cloud: PoolCloud, want: PoolWant = {}): Readonly<Recor
 
 export function poolOn(cloud: PoolCloud, want: PoolWant = {}) {
   const spec = specOf(poolInput(cloud, want));
-  const [blueprint, mapping] = [build(spec), mappings[cloud]];
+  const blueprint = build(spec);
+  const mapping = mappings[cloud];
   const contexts: Context[] = [];
   const shared = (context: Context) => (contexts.push(context) && mapping.shared?.(context)) || [];
   const resources = mapCluster(spec, blueprint, { ...mapping, shared });
-  const [[context], [group]] = [contexts, blueprint.groups];
-  const [pool, member] = [group?.elastic, group?.workers[0]];
+  const [context] = contexts;
+  const [group] = blueprint.groups;
+  const pool = group?.elastic;
+  const member = group?.workers[0];
   const worker = resources.find(({ name }) => name === member?.machine);
   if (!context || !pool || !member || !worker || !mapping.pool) throw new TypeError(`${cloud} has no pool or no worker`);
   return { spec, mapping, resources, pool, member, worker, mapped: mapping.pool(pool, context) };

@@ -15,7 +15,7 @@ export interface OpenStack {
   readonly userId: string;
   get<T>(service: Service, path: string): Promise<T>;
   /** A text goes as it is, everything else as JSON. */
-  send<T>(method: "POST" | "PUT" | "DELETE" | "PATCH", service: Service, path: string, body?: unknown): Promise<T>;
+  send<T>(method: "GET" | "POST" | "PUT" | "DELETE" | "PATCH", service: Service, path: string, body?: unknown): Promise<T>;
   /** All of a collection; it is wrapped in a key of its own name. */
   list(service: Service, path: string, key: string): Promise<readonly Item[]>;
 }

@@ -17,7 +17,8 @@ export function checkAnswer(operation: string, body: unknown): void {
 }
 
 export const credentialsOf = ({ id, secret, sessionToken }: AccessKey) => ({
-  ...{ accessKeyId: id, secretAccessKey: secret },
+  accessKeyId: id,
+  secretAccessKey: secret,
   ...(sessionToken ? { sessionToken } : {}),
 });
 
@@ -68,11 +69,16 @@ export async function until<T>(what: string, check: () => Promise<T | undefined 
 }
 
 export const newCluster = (name: string, more: Json = {}): Json => ({
-  ...{ name, roleArn: "arn:aws:iam::111111111111:role/any", resourcesVpcConfig: { subnetIds: ["subnet-a"] } },
+  name,
+  roleArn: "arn:aws:iam::111111111111:role/any",
+  resourcesVpcConfig: { subnetIds: ["subnet-a"] },
   ...more,
 });
 export const newGroup = (clusterName: string, nodegroupName: string, more: Json = {}): Json => ({
-  ...{ clusterName, nodegroupName, subnets: ["subnet-a"], nodeRole: "arn:aws:iam::111111111111:role/any" },
+  clusterName,
+  nodegroupName,
+  subnets: ["subnet-a"],
+  nodeRole: "arn:aws:iam::111111111111:role/any",
   ...more,
 });
 
@@ -98,7 +104,9 @@ export function eksClient(origin: string, key: AccessKey) {
       return (answer.status === 404 ? "GONE" : answer.value.status) === status && answer.value;
     });
   return {
-    ...{ attempt, call, reaches },
+    attempt,
+    call,
+    reaches,
     async cluster(name: string, more: Json = {}): Promise<Json> {
       await call("CreateCluster", newCluster(name, more));
       return reaches("ACTIVE", "DescribeCluster", { name });
@@ -112,7 +120,15 @@ export function eksClient(origin: string, key: AccessKey) {
 
 /** Sends AWS's own clients to the service and nowhere else, without the user's files. */
 export const awsEnvironment = (origin: string, key: AccessKey): Record<string, string> => ({
-  ...{ AWS_ENDPOINT_URL: origin, AWS_REGION: "us-east-1", AWS_DEFAULT_REGION: "us-east-1", AWS_EC2_METADATA_DISABLED: "true" },
-  ...{ AWS_ACCESS_KEY_ID: key.id, AWS_SECRET_ACCESS_KEY: key.secret, AWS_SESSION_TOKEN: key.sessionToken ?? "" },
-  ...{ AWS_CONFIG_FILE: "/dev/null", AWS_SHARED_CREDENTIALS_FILE: "/dev/null", NO_PROXY: "127.0.0.1", no_proxy: "127.0.0.1" },
+  AWS_ENDPOINT_URL: origin,
+  AWS_REGION: "us-east-1",
+  AWS_DEFAULT_REGION: "us-east-1",
+  AWS_EC2_METADATA_DISABLED: "true",
+  AWS_ACCESS_KEY_ID: key.id,
+  AWS_SECRET_ACCESS_KEY: key.secret,
+  AWS_SESSION_TOKEN: key.sessionToken ?? "",
+  AWS_CONFIG_FILE: "/dev/null",
+  AWS_SHARED_CREDENTIALS_FILE: "/dev/null",
+  NO_PROXY: "127.0.0.1",
+  no_proxy: "127.0.0.1",
 });

@@ -14,12 +14,14 @@ export const billing = {
   provider: "Example Cloud",
   prices: [
     {
-      ...{ valid_from: "2020-01-01", currency: "EUR", volume_gib_hour: "0.0001", balancer_hour: "0.01", address_hour: "0.005" },
-      ...{
-        "machine_hour/local.cpu2.mem2048": "0.02",
-        "machine_hour/local.cpu2.mem4096": "0.04",
-        "machine_hour/local.cpu2.mem8192": "0.08",
-      },
+      valid_from: "2020-01-01",
+      currency: "EUR",
+      volume_gib_hour: "0.0001",
+      balancer_hour: "0.01",
+      address_hour: "0.005",
+      "machine_hour/local.cpu2.mem2048": "0.02",
+      "machine_hour/local.cpu2.mem4096": "0.04",
+      "machine_hour/local.cpu2.mem8192": "0.08",
     },
   ],
 };

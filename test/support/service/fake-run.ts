@@ -33,7 +33,8 @@ export const fakeRun =
     const has = (control: string, address: string): boolean => words(control, address).length > 0;
     if (job.planOnly) {
       const changes = [...new Set([...wanted.keys(), ...state.keys()])].flatMap((address): PlannedChange[] => {
-        const [text, before] = [wanted.get(address), state.get(address)];
+        const text = wanted.get(address);
+        const before = state.get(address);
         const blocks = [
           ...(has("lost", address) ? [{ name: "a/machine", type: "fake_machine", action: "create" }] : []),
           ...(has("drift", address) ? [{ name: "firewall", type: "fake_firewall", action: "update" }] : []),
@@ -45,10 +46,12 @@ export const fakeRun =
     }
     writeFileSync(join(folder, `${cluster}.tf`), `${job.configuration}# ${JSON.stringify(credentials)}\n`);
     const checkpoints = await storage.readCheckpoints();
-    const [errors, completed]: [JobError[], string[]] = [[], []];
+    const errors: JobError[] = [];
+    const completed: string[] = [];
 
     for (const address of new Set([...wanted.keys(), ...state.keys()])) {
-      const [text, before] = [wanted.get(address), state.get(address)];
+      const text = wanted.get(address);
+      const before = state.get(address);
       const unchanged = text === before?.text && before?.status === "ACTIVE" && !has("lost", address);
       if (unchanged || job.targets?.includes(address) === false) continue;
       const verb = text === undefined ? "delete" : before ? "update" : "create";

@@ -41,7 +41,10 @@ export async function startFleetLab(shards: readonly string[], flags: readonly s
   ]);
   const operator = fleetClient(`${api.url}/api/v1`, keys.admin).call;
   return {
-    ...{ ...lab, api, runners, operator },
+    ...lab,
+    api,
+    runners,
+    operator,
     logs: (): string => [api, ...runners].map((one) => one.log()).join(""),
     /** A project of the organization acme, whose admin is an owner. `path` and `attempt` take paths below the project. */
     async tenant(name: string, settings: Partial<ProjectDeclaration> = {}) {

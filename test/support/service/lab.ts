@@ -48,7 +48,8 @@ export const inCloud = {
 
 export async function startLab() {
   const root = mkdtempSync(join(tmpdir(), "hp-service-"));
-  const [folder, control] = [join(root, "data"), join(root, "control")];
+  const folder = join(root, "data");
+  const control = join(root, "control");
   // PostgreSQL may run as another user.
   execFileSync("chmod", ["711", root]);
   for (const name of controls) mkdirSync(join(control, name), { recursive: true });
@@ -66,7 +67,9 @@ export async function startLab() {
 
   return {
     ...store,
-    ...{ root, keyFile, program },
+    root,
+    keyFile,
+    program,
     /** `flags` are those of `serve`. */
     async start(...flags: readonly string[]): Promise<ServiceProcess> {
       const webhook = `127.0.0.1:${await freePort()}`;

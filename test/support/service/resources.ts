@@ -5,9 +5,24 @@ import type { Json, Kind, Resource } from "../../../provider/service/core/model.
 export function resource(kind: Kind, name: string, spec: Json, more: Partial<Resource> = {}): Resource {
   const config = { spec, recorded: {} };
   return {
-    ...{ id: name, project_id: "111111111111", cluster_id: "prod", kind, name, slug: name, config, applied: config, status: "ACTIVE" },
-    ...{ generation: 1, settled_generation: 1, excluded: false, outputs: {}, issues: [], tags: {} },
-    ...{ created_at: new Date(0), modified_at: new Date(0), ...more },
+    id: name,
+    project_id: "111111111111",
+    cluster_id: "prod",
+    kind,
+    name,
+    slug: name,
+    config,
+    applied: config,
+    status: "ACTIVE",
+    generation: 1,
+    settled_generation: 1,
+    excluded: false,
+    outputs: {},
+    issues: [],
+    tags: {},
+    created_at: new Date(0),
+    modified_at: new Date(0),
+    ...more,
   };
 }
 

@@ -32,7 +32,8 @@ export async function serve(flags: readonly string[], { cli = builtCli, env = {}
     env: { ...process.env, ...env },
     stdio: ["ignore", "pipe", "pipe"],
   });
-  let [stdout, log] = ["", ""];
+  let stdout = "";
+  let log = "";
   child.stdout.on("data", (chunk: Buffer) => {
     stdout += chunk;
   });

@@ -44,7 +44,8 @@ export function v1Client(origin: string, as: Pick<AccessKey, "id" | "secret"> | 
     return json;
   }
   return {
-    ...{ attempt, call },
+    attempt,
+    call,
     /** "GONE" waits until it does not exist. `name` selects an item of a list. */
     reaches: (status: string, path: string, name?: string): Promise<Json> =>
       until(`${path} ${name ?? ""} is ${status}`, async () => {

@@ -39,8 +39,14 @@ export const accessSamples = (ca: string): Readonly<Record<string, Sample>> => (
     "audit.target.s3",
     { ...auditOn, "audit.target": { s3: bucket } },
     {
-      ...{ endpoint: "https://other.example.com", bucket: "other", prefix: "logs/", region: "eu-west-1", ca },
-      ...{ access_key_id: "other", secret_access_key: "other", session_token: "token" },
+      endpoint: "https://other.example.com",
+      bucket: "other",
+      prefix: "logs/",
+      region: "eu-west-1",
+      ca,
+      access_key_id: "other",
+      secret_access_key: "other",
+      session_token: "token",
     },
   ),
   "audit.target.s3.instance_profile": {

@@ -11,8 +11,15 @@ const openstackReplace: Readonly<Record<string, readonly string[]>> = {
   openstack_blockstorage_volume_v3: ["availability_zone"],
   // A new image or flavor rebuilds or resizes the running machine, which is no less disruptive.
   openstack_compute_instance_v2: [
-    ...["user_data", "availability_zone", "network", "config_drive", "key_pair", "block_device", "scheduler_hints"],
-    ...["image_id", "flavor_name"],
+    "user_data",
+    "availability_zone",
+    "network",
+    "config_drive",
+    "key_pair",
+    "block_device",
+    "scheduler_hints",
+    "image_id",
+    "flavor_name",
   ],
   openstack_compute_servergroup_v2: ["name", "policies"],
   openstack_compute_volume_attach_v2: ["instance_id", "volume_id"],
@@ -26,8 +33,15 @@ const openstackReplace: Readonly<Record<string, readonly string[]>> = {
   openstack_networking_port_v2: ["network_id"],
   openstack_networking_router_interface_v2: ["router_id", "subnet_id"],
   openstack_networking_secgroup_rule_v2: [
-    ...["description", "direction", "ethertype", "protocol", "port_range_min", "port_range_max"],
-    ...["remote_group_id", "remote_ip_prefix", "security_group_id"],
+    "description",
+    "direction",
+    "ethertype",
+    "protocol",
+    "port_range_min",
+    "port_range_max",
+    "remote_group_id",
+    "remote_ip_prefix",
+    "security_group_id",
   ],
   openstack_networking_secgroup_v2: ["delete_default_rules"],
   openstack_networking_subnet_v2: ["network_id", "cidr", "ip_version"],
@@ -50,8 +64,19 @@ function replacesBalancer(prior: ObjectValue, config: ObjectValue): boolean {
 
 /** The attributes that mappings refer to and that the cloud assigns. */
 const assigned = [
-  ...["id", "arn", "address", "access_ip_v4", "private_ip", "ipv4", "dns_name", "vip_port_id", "network.*.ip[0]"],
-  ...["metadata[0].name", "metadata[0].uid", "object.spec.v4Ip", "object.spec.v4IpAddress"],
+  "id",
+  "arn",
+  "address",
+  "access_ip_v4",
+  "private_ip",
+  "ipv4",
+  "dns_name",
+  "vip_port_id",
+  "network.*.ip[0]",
+  "metadata[0].name",
+  "metadata[0].uid",
+  "object.spec.v4Ip",
+  "object.spec.v4IpAddress",
 ];
 
 export function assignedValue(attribute: string, object: string): string {

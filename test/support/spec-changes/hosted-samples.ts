@@ -8,19 +8,23 @@ export function hostedSamples(cloud: CloudName): Readonly<Record<string, Sample>
     const { control_plane, vpc_config } = hostedInput(cloud, controlPlane);
     return { control_plane, vpc_config };
   };
-  const [hosted, between] = [patch(), patch({ move: { from: "hosted", shard: shardOn(cloud, "old") } })];
+  const hosted = patch();
+  const between = patch({ move: { from: "hosted", shard: shardOn(cloud, "old") } });
   const toHosted = patch({ move: { from: "dedicated" } });
   const ofShard = (holder: string, given: Patch): Readonly<Record<string, Sample>> => {
     const { gateway } = shardOn(cloud);
     const other = managementAccess(1);
     const values = {
-      ...{ "access.endpoint": "https://127.0.0.1:2", "access.server_name": "api.example.com", "access.ca_bundle": other.ca_bundle },
-      ...{
-        "access.client_ca_cert": other.client_ca_cert,
-        "access.client_ca_key": other.client_ca_key,
-        "gateway.addresses": [...gateway.addresses, "10.97.0.13"],
-      },
-      ...{ "gateway.cidr": "10.97.0.0/23", "gateway.network_id": "other", "gateway.subnet_id": "other", "gateway.cluster": "other" },
+      "access.endpoint": "https://127.0.0.1:2",
+      "access.server_name": "api.example.com",
+      "access.ca_bundle": other.ca_bundle,
+      "access.client_ca_cert": other.client_ca_cert,
+      "access.client_ca_key": other.client_ca_key,
+      "gateway.addresses": [...gateway.addresses, "10.97.0.13"],
+      "gateway.cidr": "10.97.0.0/23",
+      "gateway.network_id": "other",
+      "gateway.subnet_id": "other",
+      "gateway.cluster": "other",
     };
     return Object.fromEntries(Object.entries(values).map(([field, to]) => [`control_plane.${holder}.shard.${field}`, { given, to }]));
   };

@@ -37,7 +37,10 @@ const slotOutputs = (slot: ObjectValue): ObjectValue => ({
     "peer-b": 30_003,
     "peer-c": 30_004,
   }),
-  ...{ slot: 0, storage_class: null, node_selector: {}, in_sync: true },
+  slot: 0,
+  storage_class: null,
+  node_selector: {},
+  in_sync: true,
 });
 
 export async function vendors(): Promise<VendorOf> {

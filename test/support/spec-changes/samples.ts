@@ -44,8 +44,11 @@ const pem = createAuthorities("sample", 48, 0).ca.cert;
 const script = (line: string) => ({ content_type: "text/x-shellscript", content: `#!/bin/sh\n${line}\n` });
 const rule = { to: "all", protocol: "tcp", from_port: 22, cidr: "10.0.0.0/8", reason: "SSH" };
 const restore = {
-  ...{ number: 1, sha256: "a".repeat(64), url: "https://s3.example.com/b/k" },
-  ...{ passphrase: "a-passphrase-of-some-length", not_after: new Date(Date.now() + 86_400_000).toISOString().replace(/\.\d+Z/, "Z") },
+  number: 1,
+  sha256: "a".repeat(64),
+  url: "https://s3.example.com/b/k",
+  passphrase: "a-passphrase-of-some-length",
+  not_after: new Date(Date.now() + 86_400_000).toISOString().replace(/\.\d+Z/, "Z"),
 };
 
 /** Optional objects that every sample's cluster has, so that their fields can change. */
@@ -67,7 +70,8 @@ const under = (prefix: string, values: Patch): Patch =>
 
 function machineSamples(pool: string, { cloud }: CloudValues): Samples {
   const image = { local: "honest-paas/machine:other", aws: "ami-0fedcba9876543210", k2: "cmi-76543210", hcloud: "987654321" };
-  const [parts, disks] = [{ one: script("true") }, { one: { size_gib: 16 } }];
+  const parts = { one: script("true") };
+  const disks = { one: { size_gib: 16 } };
   return {
     ...plain(
       under(pool, {
@@ -88,7 +92,8 @@ function machineSamples(pool: string, { cloud }: CloudValues): Samples {
 
 function networkSamples({ cloud, zones }: CloudValues): Samples {
   const zonal = cloud === "aws" || cloud === "k2";
-  const [network, group] = [theirs(cloud, "network"), theirs(cloud, "group")];
+  const network = theirs(cloud, "network");
+  const group = theirs(cloud, "group");
   const last = `vpc_config.subnets.${zones[2]}`;
   const addresses = (first: number) => (zonal ? zones.map((_, n) => `eipalloc-${first + n}`) : [`203.0.113.${first}`]);
   const publicSide = /^endpoint\/(public|balancer-public)/;
@@ -185,7 +190,10 @@ function cloudSamples({ cloud, zones }: CloudValues): Samples {
         "hcloud.quotas.servers": 50,
         ...under("kubevirt", { namespace: "other", context: "other", image_namespace: "images", storage_class: "fast" }),
         ...under("kubevirt", { external_subnet: "other", external_gateway: "192.0.2.2", dns_nameservers: ["192.0.2.53"] }),
-        ...{ "aws.key_name": "ops", "k2.key_name": "ops", "hcloud.balancer_type": "lb21", "hcloud.ssh_keys": ["ops"] },
+        "aws.key_name": "ops",
+        "k2.key_name": "ops",
+        "hcloud.balancer_type": "lb21",
+        "hcloud.ssh_keys": ["ops"],
       }),
     ),
     "iaas.openstack.volume_zones": [
@@ -258,7 +266,11 @@ export function samplesOn(cloud: CloudName): Samples {
       ...under("component_versions", { containerd: "2.3.8", runc: "1.3.6", cni: "1.9.2", etcd: "3.6.17", kube_router: "2.11.2" }),
       ...under("access", { endpoint: "https://api.example.com:6443", server_name: "localhost", cert_names: ["api.example.com"] }),
       ...under("kubernetes_network_config", {
-        ...{ pod_ipv4_cidr: "10.200.0.0/16", service_ipv4_cidr: "10.97.0.0/16", node_cidr_mask: 25, cni: "none", ip_family: "ipv4" },
+        pod_ipv4_cidr: "10.200.0.0/16",
+        service_ipv4_cidr: "10.97.0.0/16",
+        node_cidr_mask: 25,
+        cni: "none",
+        ip_family: "ipv4",
       }),
       ...under("control_plane", { instance_type: otherType, self_heal: false }),
       ...under("control_plane.etcd_volume", { size_gib: 24, type: "io2" }),
@@ -273,8 +285,14 @@ export function samplesOn(cloud: CloudName): Samples {
         "target.keep": 5,
       }),
       ...under("backup.target.s3", {
-        ...{ endpoint: "https://s3.example.org", bucket: "others", prefix: "etcd/", region: "eu-west-1", ca: pem },
-        ...{ access_key_id: "other", secret_access_key: "other", session_token: "token" },
+        endpoint: "https://s3.example.org",
+        bucket: "others",
+        prefix: "etcd/",
+        region: "eu-west-1",
+        ca: pem,
+        access_key_id: "other",
+        secret_access_key: "other",
+        session_token: "token",
       }),
       ...under("mirror", { binaries: "https://mirror.example.com", images: "https://registry.example.com" }),
     }),
@@ -300,8 +318,14 @@ export function samplesOn(cloud: CloudName): Samples {
     ),
     ...plain(
       under("pricing", {
-        ...{ currency: "USD", period: "hour", machines: { a: 1.5 }, spot_machines: { a: 0.5 }, disks: { default: 0.1 } },
-        ...{ balancers: 6, addresses: 0.5, nat_gateways: 30 },
+        currency: "USD",
+        period: "hour",
+        machines: { a: 1.5 },
+        spot_machines: { a: 0.5 },
+        disks: { default: 0.1 },
+        balancers: 6,
+        addresses: 0.5,
+        nat_gateways: 30,
       }),
       { pricing: { currency: "EUR" } },
     ),
@@ -332,7 +356,8 @@ export function samplesOn(cloud: CloudName): Samples {
     "restore.sha256": { given: { restore }, to: "b".repeat(64), with: { "restore.number": 2 } },
     ...plain(
       under("restore", {
-        ...{ url: "https://s3.example.com/b/other", passphrase: "another-passphrase-of-length" },
+        url: "https://s3.example.com/b/other",
+        passphrase: "another-passphrase-of-length",
         not_after: restore.not_after.replace(/\d\dZ/, (seconds) => (seconds === "00Z" ? "01Z" : "00Z")),
       }),
       { restore },

@@ -43,10 +43,8 @@ export function follow(running: () => Promise<readonly Server[]>, port: number, 
           cluster = another();
         }
         authority = ca_cert;
-        const [ca, clientCa] = [
-          { cert: ca_cert, key: ca_key },
-          { cert: client_ca_cert, key: client_ca_key },
-        ];
+        const ca = { cert: ca_cert, key: ca_key };
+        const clientCa = { cert: client_ca_cert, key: client_ca_key };
         await cluster.serve({ name: document.cluster.name, ca, clientCa, port });
       }
       cluster.machines.found(Object.keys(document.members));

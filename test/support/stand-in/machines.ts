@@ -117,7 +117,9 @@ export class Machines {
       reportedAt: 0,
       told: "",
       sick: false,
-      ...{ retired: null, retiredAt: 0, outlived: null },
+      retired: null,
+      retiredAt: 0,
+      outlived: null,
       deaf: false,
     };
     this.living.set(id, machine);
@@ -197,7 +199,8 @@ export class Machines {
   private serveAgain(now: number): void {
     for (const machine of this.living.values()) {
       if (machine.retired === null || now - machine.retiredAt < (this.timing.patienceMs ?? 300_000)) continue;
-      [machine.outlived, machine.retired] = [machine.retired, null];
+      machine.outlived = machine.retired;
+      machine.retired = null;
       this.events.push(`resume ${machine.nodeName}`);
     }
   }
@@ -286,7 +289,8 @@ export class Machines {
         nodeInfo: { kubeletVersion: `v${machine.version ?? "1.36.3"}` },
         conditions: [
           {
-            ...{ type: "Ready", lastHeartbeatTime: at },
+            type: "Ready",
+            lastHeartbeatTime: at,
             ...(machine.sickForMs === undefined ? {} : { lastTransitionTime: new Date(now - machine.sickForMs).toISOString() }),
             ...ready,
           },
@@ -348,7 +352,8 @@ export class Machines {
       if (!mine || machine.retired !== null || machine.outlived === mine.at || (mine.do === "leave" && this.voters.size === 1)) continue;
       if (mine.do === "retire" && this.needed(machine.name)) continue;
       if (mine.do === "leave" && this.voters.delete(machine.name)) this.events.push(`leave ${machine.name}`);
-      [machine.retired, machine.retiredAt] = [mine.at, now];
+      machine.retired = mine.at;
+      machine.retiredAt = now;
       this.events.push(`retire ${machine.nodeName}`);
       const node = this.store.get(nodeTarget(machine.nodeName));
       const annotations = { ...node?.metadata.annotations, "honest-paas.dev/retired": JSON.stringify({ at: mine.at, problems: [] }) };

@@ -2,7 +2,10 @@ import type { Machines } from "./machines.js";
 
 /** Machines of workers that lived at once, and how many of them were members, from a moment at which `size` of them served. */
 export function workersSeen(events: Machines["events"], size: number): { readonly most: number; readonly fewest: number } {
-  let [living, serving, most, fewest] = [size, size, size, size];
+  let living = size;
+  let serving = size;
+  let most = size;
+  let fewest = size;
   const joined = new Set<string>();
   const startedHere = new Set<string>();
   for (const event of events) {

@@ -61,7 +61,9 @@ export async function deployProbe(cloud: Cloud): Promise<void> {
   const pod = { nodeSelector: { "kubernetes.io/hostname": worker.node }, terminationGracePeriodSeconds: 1, containers: [container] };
   const items = [
     {
-      ...{ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "probe" } },
+      apiVersion: "apps/v1",
+      kind: "Deployment",
+      metadata: { name: "probe" },
       spec: { replicas: 1, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } },
     },
     { apiVersion: "v1", kind: "Service", metadata: { name: "probe" }, spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] } },

@@ -15,9 +15,20 @@ const units = "/etc/systemd/system";
 
 /** They cost minutes under emulation, and no part of a node uses them. AppArmor itself stays on: containerd loads its own profile. */
 const maskedUnits = [
-  ...["apparmor.service", "ldconfig.service", "ssh.service", "sshd-keygen.service", "e2scrub_reap.service"],
-  ...["getty@tty1.service", "getty-static.service", "serial-getty@ttyS0.service", "serial-getty@ttyAMA0.service"],
-  ...["apt-daily.timer", "apt-daily-upgrade.timer", "dpkg-db-backup.timer", "e2scrub_all.timer", "fstrim.timer"],
+  "apparmor.service",
+  "ldconfig.service",
+  "ssh.service",
+  "sshd-keygen.service",
+  "e2scrub_reap.service",
+  "getty@tty1.service",
+  "getty-static.service",
+  "serial-getty@ttyS0.service",
+  "serial-getty@ttyAMA0.service",
+  "apt-daily.timer",
+  "apt-daily-upgrade.timer",
+  "dpkg-db-backup.timer",
+  "e2scrub_all.timer",
+  "fstrim.timer",
 ];
 
 const earlyService = (...lines: readonly string[]): string =>

@@ -35,8 +35,17 @@ const boards: Readonly<Record<Architecture, Board>> = {
 const kernelArguments = ["root=LABEL=root", "ro", "quiet", "systemd.ssh_auto=no"];
 /** Hardening that is costly under emulation, and watchdogs that a slow guest would trip. */
 const emulationKernelArguments = [
-  ...["mitigations=off", "init_on_alloc=0", "norandmaps", "randomize_kstack_offset=off", "cryptomgr.notests", "audit=0"],
-  ...["tsc=reliable", "no_timer_check", "nowatchdog", "systemd.default_timeout_start_sec=600", "systemd.default_device_timeout_sec=600"],
+  "mitigations=off",
+  "init_on_alloc=0",
+  "norandmaps",
+  "randomize_kstack_offset=off",
+  "cryptomgr.notests",
+  "audit=0",
+  "tsc=reliable",
+  "no_timer_check",
+  "nowatchdog",
+  "systemd.default_timeout_start_sec=600",
+  "systemd.default_device_timeout_sec=600",
 ];
 
 // cache=unsafe loses nothing when QEMU is killed: only the guest's own cache goes, as in a power cut

@@ -59,7 +59,9 @@ describe("the mapping of the guide", () => {
   });
 
   it("is all that a cloud needs beside its line in the registry, once the schema names it", { timeout: 60_000 }, () => {
-    const [types, registry, defaults] = ["constructs/spec/gen/spec.ts", "constructs/iaas/registry.ts", "constructs/spec/defaults.ts"];
+    const types = "constructs/spec/gen/spec.ts";
+    const registry = "constructs/iaas/registry.ts";
+    const defaults = "constructs/spec/defaults.ts";
     // what npm run generate makes of an entry without fields
     const named = read(types)
       .replace(/ {2}readonly hcloud\?: (\w+) \| undefined;/g, "$&\n  readonly meadow?: Readonly<Record<never, never>> | undefined;")

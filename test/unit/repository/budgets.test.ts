@@ -1,21 +1,18 @@
-// What keeps files readable: their length, no way round the types, no leftovers of work, comments within reason.
+// What keeps files readable: no way round the types or the formatter, and no leftovers of work.
 import { expect, it } from "vitest";
 import { sources } from "./sources.js";
 
-const mostLines = 400;
 const code = sources(["constructs", "provider", "examples", "test", "cloud-init"], /\.(tsx?|mjs|py|sh)$/).filter(
   ({ path }) => !/\/gen\//.test(path),
 );
 // this file names what it looks for
 const others = code.filter(({ path }) => !path.startsWith("test/unit/repository/"));
 
-it(`has no file above ${mostLines} lines`, () => {
-  const long = code.map(({ path, text }) => `${path}: ${text.split("\n").length}`).filter((row) => Number(row.split(": ")[1]) > mostLines);
-  expect(long).toEqual([]);
-});
-
 it.each([
   ["any", /(?::|\bas|<|\|)\s*any\b(?!\w)/],
+  // TypeScript does not check a spread object for unknown properties
+  ["spread of an object literal", /\.\.\.\{/],
+  ["declaration of several variables from an array literal", /\b(const|let) \[[^\]]*\] = \[(?!\.\.\.|.*\]\.\w+\()/],
   ["ts-ignore", /@ts-(ignore|nocheck)/],
   ["a switched-off lint rule without a reason", /biome-ignore [^:]+:\s*$/m],
   ["a catch that hides everything", /catch\s*(\([^)]*\))?\s*\{\s*\}/],

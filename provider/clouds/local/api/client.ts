@@ -38,7 +38,8 @@ export function localApi(url: string, token: () => string): LocalApi {
         sent.on("timeout", () => sent.destroy(new Error(`no response in ${timeoutMs / 1000} s`)));
         sent.on("error", reject).end(body === undefined ? undefined : JSON.stringify(body));
       });
-      const [status, value] = [answer.statusCode ?? 0, await json(answer)];
+      const status = answer.statusCode ?? 0;
+      const value = await json(answer);
       if (status < 300) return { ok: true, value: value as T };
       const { code, message } = value as ApiProblem;
       return { ok: false, failure: { status, code, message } };

@@ -22,7 +22,8 @@ const inTurn = <T>({ core }: RouteCall, work: () => Promise<T>): Promise<T> => c
 
 function setAttached(call: RouteCall, attached: boolean): Promise<unknown> {
   const { core, config, params } = call;
-  const [disk, id = ""] = [diskId(params[0]), params[1]];
+  const disk = diskId(params[0]);
+  const id = params[1] ?? "";
   return inTurn(call, async () => {
     const machine = await inspectMachine(core, config.cluster, id);
     const change = (container: NonNullable<typeof machine>) =>

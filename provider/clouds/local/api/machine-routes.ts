@@ -55,8 +55,16 @@ async function create({ core, config: { cluster, networkId }, params: [name = ""
       `${instanceType} needs ${shape.memoryMib} MiB of memory, and the Docker host has ${hostMib} MiB`,
     );
   await createMachine(core, {
-    ...{ cluster, name, networkId, zone, shape, image: template.image, userData: Buffer.from(userData, "base64") },
-    ...{ address: null, hostname: null, diskIds: [] },
+    cluster,
+    name,
+    networkId,
+    zone,
+    shape,
+    image: template.image,
+    userData: Buffer.from(userData, "base64"),
+    address: null,
+    hostname: null,
+    diskIds: [],
     // The name of its Node, as with Terraform's workers.
     nameFor: (id) => `${name}-${createHash("sha256").update(id).digest("hex").slice(0, 5)}`,
     labels: { [poolLabel]: pool, [revisionLabel]: revision, [instanceTypeLabel]: instanceType },

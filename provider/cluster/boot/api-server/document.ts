@@ -35,7 +35,9 @@ const file = (flag: string, name: string, content: object | string, flags: Reado
 function tokenWebhook({ url, ca }: NonNullable<ApiServerSpec["token_webhook"]>): Part {
   const trust = ca ? { "certificate-authority": `${apiServerFolder}/token-webhook-ca.crt` } : {};
   const kubeconfig = {
-    ...{ apiVersion: "v1", kind: "Config", "current-context": "webhook" },
+    apiVersion: "v1",
+    kind: "Config",
+    "current-context": "webhook",
     clusters: [{ name: "webhook", cluster: { server: url, ...trust } }],
     users: [{ name: "webhook", user: {} }],
     contexts: [{ name: "webhook", context: { cluster: "webhook", user: "webhook" } }],
@@ -84,7 +86,10 @@ export function apiServerDocument(
   ];
   const all = <K extends keyof Part>(name: K): ApiServerDocument[K] => Object.assign({}, ...parts.map((part) => part[name]));
   return {
-    ...{ settings, flags: all("flags"), files: all("files"), mounts: all("mounts") },
+    settings,
+    flags: all("flags"),
+    files: all("files"),
+    mounts: all("mounts"),
     ...(encryption ? { encryption_keys: carriedKeys(encryption, keyring) } : {}),
   };
 }

@@ -102,7 +102,9 @@ export function account(name: string, rules: readonly Fields[], leases: readonly
   const bound = (kind: string, metadata: ObjectMeta, granted: readonly Fields[]): readonly KubeObject[] => [
     { apiVersion: rbac, kind, metadata, rules: granted },
     {
-      ...{ apiVersion: rbac, kind: `${kind}Binding`, metadata },
+      apiVersion: rbac,
+      kind: `${kind}Binding`,
+      metadata,
       roleRef: { apiGroup: rbacGroup, kind, name: metadata.name },
       subjects: [{ kind: "ServiceAccount", name, namespace: systemNamespace }],
     },

@@ -61,7 +61,8 @@ export const roleBindings: SystemPart = {
           group: required("The group, with its issuer's prefix."),
           cluster_role: required('Name of a ClusterRole, such as "view".'),
           namespaces: {
-            ...{ type: { list: "string" }, optional: true },
+            type: { list: "string" },
+            optional: true,
             description: "Namespaces in which the role applies. Missing ones are created, and never deleted. Default: the whole cluster.",
           },
         },

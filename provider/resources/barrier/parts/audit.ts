@@ -35,7 +35,9 @@ export const auditTarget: SystemPart = {
   },
   objects: ({ barrier }) => [
     {
-      ...{ apiVersion: "v1", kind: "Secret", type: "Opaque" },
+      apiVersion: "v1",
+      kind: "Secret",
+      type: "Opaque",
       metadata: { name: "honest-paas-audit", namespace: systemNamespace, labels: managedLabels },
       data: { target: Buffer.from(JSON.stringify(bucketOf(barrier))).toString("base64") },
     },

@@ -12,7 +12,8 @@ export const restoredSecrets: SystemPart = {
   stage: "after-nodes",
   attributes: {
     rewrite_secrets: {
-      ...{ type: "bool", optional: true },
+      type: "bool",
+      optional: true,
       description: "Whether to rewrite all Secrets with the current encryption key after each restore. Default: false. Updated in place.",
     },
   },
@@ -20,7 +21,9 @@ export const restoredSecrets: SystemPart = {
   isOn: ({ rewrite_secrets }) => rewrite_secrets === true,
   objects: ({ barrier }) => [
     {
-      ...{ apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace: systemNamespace, labels: managedLabels } },
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name, namespace: systemNamespace, labels: managedLabels },
       data: { restore: String(barrier.restore_number ?? 0) },
     },
   ],

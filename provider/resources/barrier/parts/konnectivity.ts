@@ -7,7 +7,8 @@ export const konnectivity: SystemPart = {
   stage: "after-nodes",
   attributes: {
     konnectivity_port: {
-      ...{ type: "number", optional: true },
+      type: "number",
+      optional: true,
       description:
         "The `konnectivity_port` attribute of `honest_hosted_slot`. Every node then runs a konnectivity agent that dials this port of the endpoint. Default: none. Updated in place.",
     },

@@ -18,7 +18,8 @@ function issuersOf({ workload_identity: given }: ObjectValue): { signing: string
 }
 
 function changeWarnings(prior: ObjectValue, proposed: ObjectValue): readonly Diagnostic[] {
-  const [before, after] = [issuersOf(prior), issuersOf(proposed)];
+  const before = issuersOf(prior);
+  const after = issuersOf(proposed);
   const several = isObject(prior.members) && Object.keys(prior.members).length > 1;
   const unknownToOld = warning(
     "issuer-not-accepted-yet",

@@ -151,7 +151,9 @@ export const detailRoutes = [
         updates: updates
           .filter(({ created_at: time }) => time.getTime() === at.getTime())
           .map(({ resource_id: id, status, params: values, issues }) => ({
-            ...{ resource: String(resources.get(id)), status, issues: issues.map(({ code, message }) => ({ code, message })) },
+            resource: String(resources.get(id)),
+            status,
+            issues: issues.map(({ code, message }) => ({ code, message })),
             values: values.map(({ type, value }) => `${type} = ${value.slice(0, 300)}`),
           })),
       }));

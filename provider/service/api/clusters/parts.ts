@@ -23,10 +23,13 @@ interface Part {
 }
 
 function routesOf({ kind, field, spec, answer, view }: Part): readonly AnyRoute[] {
-  const [what, id] = [kindNames[kind], String(answer.title)];
-  const [all, tag] = [`/projects/{project}/clusters/{cluster}/${kind}s` as const, kind === "addon" ? "Addons" : "Node groups"];
+  const what = kindNames[kind];
+  const id = String(answer.title);
+  const all = `/projects/{project}/clusters/{cluster}/${kind}s` as const;
+  const tag = kind === "addon" ? "Addons" : "Node groups";
   const one = `${all}/{name}` as const;
-  const [read, changes] = [{ tag, access: inProject("read") }, { tag, access: inProject("change-clusters"), answer, status: 202 } as const];
+  const read = { tag, access: inProject("read") };
+  const changes = { tag, access: inProject("change-clusters"), answer, status: 202 } as const;
   const fields = { spec: Type.Optional(spec), tags: Type.Optional(Tags) };
 
   async function put(change: Change, webhook: Webhook, cluster: string, name: string, given: { spec?: object; tags?: TagValues }) {
@@ -37,7 +40,9 @@ function routesOf({ kind, field, spec, answer, view }: Part): readonly AnyRoute[
 
   return [
     route({
-      ...{ ...read, id: `List${id}s`, summary: `List a cluster's ${what}s` },
+      ...read,
+      id: `List${id}s`,
+      summary: `List a cluster's ${what}s`,
       method: "GET",
       path: all,
       answer: object({ items: Type.Array(answer) }),
@@ -47,7 +52,9 @@ function routesOf({ kind, field, spec, answer, view }: Part): readonly AnyRoute[
       },
     }),
     route({
-      ...{ ...changes, id: `Create${id}`, summary: `Create one ${what}` },
+      ...changes,
+      id: `Create${id}`,
+      summary: `Create one ${what}`,
       method: "POST",
       path: all,
       body: object({ name: nameOf(63), ...fields }),
@@ -59,14 +66,19 @@ function routesOf({ kind, field, spec, answer, view }: Part): readonly AnyRoute[
         }),
     }),
     route({
-      ...{ ...read, id: `Describe${id}`, summary: `Describe one ${what}`, answer },
+      ...read,
+      id: `Describe${id}`,
+      summary: `Describe one ${what}`,
+      answer,
       method: "GET",
       path: one,
       handle: async ({ who: { scope, project }, params }) =>
         view(project, await scope.part(await scope.cluster(params.cluster), kind, params.name)),
     }),
     route({
-      ...{ ...changes, id: `Update${id}`, summary: `Change one ${what}` },
+      ...changes,
+      id: `Update${id}`,
+      summary: `Change one ${what}`,
       method: "PATCH",
       path: one,
       body: object(fields),
@@ -77,7 +89,9 @@ function routesOf({ kind, field, spec, answer, view }: Part): readonly AnyRoute[
         }),
     }),
     route({
-      ...{ ...changes, id: `Delete${id}`, summary: `Delete one ${what}` },
+      ...changes,
+      id: `Delete${id}`,
+      summary: `Delete one ${what}`,
       method: "DELETE",
       path: one,
       handle: ({ who, params: { cluster, name } }) =>

@@ -56,17 +56,21 @@ function sketch({ spec, resources }: Drawn, typeName: (type: string) => string):
     const { zone, release: revision, labels, taints, pool, role } = member;
     const wanted = role === "worker" ? spec.node_groups[pool] : undefined;
     const group = wanted ? (resources.find(({ kind, slug }) => kind === "node-group" && slug === pool)?.name ?? pool) : null;
-    const [detail, version] = [
-      typeName(wanted?.instance_types[0] ?? String(spec.control_plane.instance_type)),
-      wanted?.version ?? spec.version,
-    ];
+    const detail = typeName(wanted?.instance_types[0] ?? String(spec.control_plane.instance_type));
+    const version = wanted?.version ?? spec.version;
     return [{ ...base, kind: "machine", zone, group, detail, version, revision, settings: JSON.stringify([labels, taints]) }];
   };
   const { mode, replicas, zones, hosted } = spec.control_plane;
   const pods = letters.slice(0, mode === "hosted" ? replicas : 0).map(
     (letter, n): Sketch => ({
-      ...{ ...blank, id: `hosted/member-${letter}`, name: `member-${letter}`, kind: "hosted-member", objects: [] },
-      ...{ zone: zoneOf(zones, n), detail: hosted?.size ?? "", version: spec.version },
+      ...blank,
+      id: `hosted/member-${letter}`,
+      name: `member-${letter}`,
+      kind: "hosted-member",
+      objects: [],
+      zone: zoneOf(zones, n),
+      detail: hosted?.size ?? "",
+      version: spec.version,
       revision: JSON.stringify([spec.version, spec.enabled_cluster_log_types]),
     }),
   );
@@ -104,7 +108,8 @@ export function currentPicture(drawn: Drawn, typeName: (type: string) => string,
 
 /** Marks what differs between two blueprints. It is a forecast: only a plan knows the cloud. */
 export function changedPicture(before: Drawn | null, after: Drawn, typeName: (type: string) => string): Picture {
-  const [old, next] = [new Map((before ? sketch(before, typeName) : []).map((block) => [block.id, block])), sketch(after, typeName)];
+  const old = new Map((before ? sketch(before, typeName) : []).map((block) => [block.id, block]));
+  const next = sketch(after, typeName);
   const marked = next.map((block): Sketch => {
     const was = old.get(block.id);
     if (!was) return { ...block, action: "create" };

@@ -72,7 +72,10 @@ async function planView(db: Database, plan: Stored): Promise<Answer<Static<typeo
     return `${kindNames[kind]} ${name}`;
   };
   return {
-    ...{ id: plan.id, created_at: plan.created_at.toISOString(), draft, ...preview },
+    id: plan.id,
+    created_at: plan.created_at.toISOString(),
+    draft,
+    ...preview,
     status: plan.applied_at ? "applied" : plan.expired ? "expired" : good ? "ready" : result ? "failed" : "planning",
     waiting: result ? null : await waitingOf(db, plan),
     digest: good ? planDigest(request, result) : null,
@@ -121,7 +124,8 @@ export const planRoutes = [
       const { db, vault } = service;
       const { preview, snapshot, shard } = await rehearseDraft(service, who, draft);
       if (preview.over_quota) throw new Refusal("quota", preview.over_quota);
-      const [id, cipher] = [randomUUID(), await vault.cipher(db, who.project.id)];
+      const id = randomUUID();
+      const cipher = await vault.cipher(db, who.project.id);
       await db.transaction().execute(async (tx) => {
         await tx.selectFrom("projects").select("id").where("id", "=", who.project.id).forNoKeyUpdate().execute();
         const unfinished = tx.selectFrom("plans").select("id").where("project_id", "=", who.project.id).where("result", "is", null);
@@ -162,7 +166,8 @@ export const planRoutes = [
     status: 202,
     async handle({ who, params, body, service }) {
       const { id, request, result, expired } = await planOf(service, service.db, who.project.id, params.plan);
-      const [{ draft }, { cluster, parts }] = [request.kept as Kept, request.snapshot];
+      const { draft } = request.kept as Kept;
+      const { cluster, parts } = request.snapshot;
       return who.change(draft.name, { ...body, id }, async (change) => {
         const tx = change.transaction;
         if (!result || result.errors.length > 0)

@@ -49,10 +49,13 @@ export const rehearseDraft = ({ db, webhook }: Service, caller: Caller, draft: D
     const used = await projectFootprint(tx, project);
     await stage(change, webhook, draft);
     const snapshot = await snapshotIn(change, draft.name);
-    const [before, after] = [old && parsedOrNull(old.cluster, old.parts), validateCluster(snapshot.cluster, snapshot.parts)];
-    const [had, has] = [old ? [old.cluster, ...old.parts] : [], [snapshot.cluster, ...snapshot.parts]];
+    const before = old && parsedOrNull(old.cluster, old.parts);
+    const after = validateCluster(snapshot.cluster, snapshot.parts);
+    const had = old ? [old.cluster, ...old.parts] : [];
+    const has = [snapshot.cluster, ...snapshot.parts];
     const finished = has.filter(({ status }) => status !== "DELETING").map((one) => ({ ...one, applied: null }));
-    const [less, more] = [footprintOf(had, project.settings), footprintOf(finished, project.settings)];
+    const less = footprintOf(had, project.settings);
+    const more = footprintOf(finished, project.settings);
     const pricing = await pricingAt(tx, new Date());
     const { shard } = await tx.selectFrom("clusters").select("shard").where("id", "=", snapshot.cluster.id).executeTakeFirstOrThrow();
     const preview = {

@@ -56,7 +56,8 @@ async function* frames(db: Database, clusterId: string, from: string, seconds: n
     .selectFrom("resources")
     .select(["id", "status", "generation", "settled_generation"])
     .where("cluster_id", "=", clusterId);
-  let [after, seen] = [from, ""];
+  let after = from;
+  let seen = "";
   // With an id, a client that has seen no line yet resumes at the same place.
   yield `retry: 1000\nid: ${after}\n\n`;
   for (const end = performance.now() + seconds * 1_000; !signal.aborted; ) {

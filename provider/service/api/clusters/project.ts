@@ -45,7 +45,8 @@ function formOf({ settings }: Project, spec: TSchema): readonly Answer<Static<ty
   };
   const refused = isLocal(settings.cluster) ? ["public_access_cidrs", "disk_size"] : [];
   return fieldsIn(spec).flatMap(({ path, schema }) => {
-    const [key, value] = [String(path.at(-1)), (schema.anyOf?.[0] ?? schema) as TSchema];
+    const key = String(path.at(-1));
+    const value = (schema.anyOf?.[0] ?? schema) as TSchema;
     const options = offered[key] ?? value.enum ?? value.items?.enum;
     if (refused.includes(key) || options?.length === 0) return [];
     const about = { label: schema["x-label"], description: schema.description ?? "", change: schema["x-change"] };
@@ -78,7 +79,9 @@ export const projectRoutes = [
         ({ name }) => !builtInAddons.includes(name),
       );
       return {
-        ...{ cluster: formOf(project, ClusterSpec), node_group: formOf(project, NodeGroupSpec), addon: formOf(project, AddonSpec) },
+        cluster: formOf(project, ClusterSpec),
+        node_group: formOf(project, NodeGroupSpec),
+        addon: formOf(project, AddonSpec),
         offerings: Object.entries(project.settings.offerings ?? {}).map(([name, { description }]) => ({ name, description })),
         addons: addons.map(({ name, versions, defaultVersion: usual }) => ({ name, versions, default_version: usual })),
       };

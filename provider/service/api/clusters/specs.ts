@@ -14,7 +14,9 @@ const fieldsOf =
     const about = { description: description ?? node.description, "x-label": label, "x-change": node["x-change"] ?? "in place" };
     return Type.Optional({ ...schema, ...about } as Schema);
   };
-const [cluster, group, addon] = [fieldsOf("cluster"), fieldsOf("group"), fieldsOf("addon")];
+const cluster = fieldsOf("cluster");
+const group = fieldsOf("group");
+const addon = fieldsOf("addon");
 
 const text = (maxLength = 100) => Type.String({ maxLength });
 const whole = (minimum: number, maximum: number) => Type.Integer({ minimum, maximum });

@@ -70,7 +70,9 @@ async function newCluster(change: Change, webhook: Webhook, { name, spec = {}, t
   const defaults: Config = {
     spec: { version: resolveVersion() },
     recorded: {
-      ...{ authenticationMode: "API", supportType: "STANDARD", deletionProtection: false },
+      authenticationMode: "API",
+      supportType: "STANDARD",
+      deletionProtection: false,
       resourcesVpcConfig: { subnetIds: [], endpointPublicAccess: true, endpointPrivateAccess: false, publicAccessCidrs: everywhere },
     },
   };
@@ -88,11 +90,13 @@ async function newCluster(change: Change, webhook: Webhook, { name, spec = {}, t
 async function changedCluster(change: Change, { name, spec, tags }: Draft): Promise<Resource> {
   const cluster = await change.cluster(name);
   const config = clusterConfig(change.project, cluster.config, spec ?? {});
-  const [from, to] = [String(cluster.config.spec.version), String(config.spec.version)];
+  const from = String(cluster.config.spec.version);
+  const to = String(config.spec.version);
   const problem = from === to ? null : upgradeProblem(from, to);
   if (problem) throw new SpecProblems([problem]);
   if (spec) {
-    const [before, after] = [parsedOrNull(cluster, []), validateCluster({ ...cluster, config }, [])];
+    const before = parsedOrNull(cluster, []);
+    const after = validateCluster({ ...cluster, config }, []);
     const fixed = before ? fixedChanges(before, after) : [];
     if (fixed.length > 0) throw new SpecProblems(fixed);
     await revise(change, cluster, config, from === to ? "ConfigUpdate" : "VersionUpdate", spec);
@@ -111,7 +115,8 @@ function groupConfig(project: Project, cluster: Resource, old: Config | undefine
   const { min_size: least = 0, max_size: most = 2, desired_size: size = Math.max(least, Math.min(2, most)) } = given.scaling_config ?? {};
   const start: Config = old ?? {
     spec: merged(base, {
-      ...{ zones: allZones, update_config: { max_surge: 1 } },
+      zones: allZones,
+      update_config: { max_surge: 1 },
       scaling_config: { min_size: 0, max_size: Math.max(2, size), desired_size: size },
     }),
     recorded: { amiType: "CUSTOM", diskSize: base.disk_size ?? 20, instanceTypes: [], updateConfig: { maxUnavailable: 1 } },
@@ -132,8 +137,10 @@ function groupConfig(project: Project, cluster: Resource, old: Config | undefine
 function addonConfig(cluster: Resource, name: string, old: Config | undefined, given: Static<typeof AddonSpec>): Config {
   const addon = offered(name, String((cluster.applied ?? cluster.config).spec.version));
   const start = old?.spec ?? {
-    ...{ addon_name: name, addon_version: addon.defaultVersion },
-    ...{ namespace: addon.namespace, resolve_conflicts_on_create: "NONE" },
+    addon_name: name,
+    addon_version: addon.defaultVersion,
+    namespace: addon.namespace,
+    resolve_conflicts_on_create: "NONE",
   };
   const spec = merged(start, { addon_version: given.addon_version ? versionIn(addon, given.addon_version) : undefined });
   const values = checkValues(name, given.configuration_values);

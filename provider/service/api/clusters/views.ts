@@ -74,9 +74,13 @@ const listed = (schema: TSchema, spec: unknown): Json =>
   fieldsIn(schema).reduce<Json>((shown, { path }) => withValue(shown, path, valueAt(spec, path) ?? undefined), {});
 
 const commonOf = (resource: Resource) => ({
-  ...{ name: resource.name, status: resource.status === "ACTIVE" && isDegraded(resource) ? ("DEGRADED" as const) : resource.status },
-  ...{ issues: issuesOf(resource).map(({ code, message }) => ({ code, message })), drift: resource.drift ?? [], tags: resource.tags },
-  ...{ created_at: resource.created_at.toISOString(), modified_at: resource.modified_at.toISOString() },
+  name: resource.name,
+  status: resource.status === "ACTIVE" && isDegraded(resource) ? ("DEGRADED" as const) : resource.status,
+  issues: issuesOf(resource).map(({ code, message }) => ({ code, message })),
+  drift: resource.drift ?? [],
+  tags: resource.tags,
+  created_at: resource.created_at.toISOString(),
+  modified_at: resource.modified_at.toISOString(),
 });
 
 export function groupView(project: Project, group: Resource): Answer<Static<typeof NodeGroup>> {

@@ -6,7 +6,8 @@ import { inProject } from "../access.js";
 import { route } from "../route.js";
 import { mapOf, nullable, object, Time } from "../schemas.js";
 
-const [text, count] = [Type.String(), Type.Integer()];
+const text = Type.String();
+const count = Type.Integer();
 const named = { kind: text, name: text };
 
 const Health = object(

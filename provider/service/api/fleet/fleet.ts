@@ -9,13 +9,20 @@ import { wide } from "../access.js";
 import { route } from "../route.js";
 import { Done, mapOf, nullable, object, oneOf, Time } from "../schemas.js";
 
-const [text, count] = [Type.String(), Type.Integer()];
+const text = Type.String();
+const count = Type.Integer();
 const Name = Type.String({ minLength: 1, maxLength: 63 });
 const common = { tag: "Fleet", access: wide("operate") };
 
 const Shard = object(
   {
-    ...{ name: text, capacity: count, runners: count, clusters: count, pending: count, unhealthy: count, drifted: count },
+    name: text,
+    capacity: count,
+    runners: count,
+    clusters: count,
+    pending: count,
+    unhealthy: count,
+    drifted: count,
     release: nullable(Type.String({ description: "The version of honest-paas whose runners work on it." })),
     versions: mapOf(count, { description: "Clusters by Kubernetes version." }),
     candidate: nullable(
@@ -32,8 +39,14 @@ const Rollout = object(
   {
     id: Type.String({ format: "uuid" }),
     version: nullable(Type.String({ description: "A Kubernetes patch. null: each shard's release of honest-paas is applied." })),
-    ...{ status: oneOf(rolloutStatuses), message: text, started_by: text, created_at: Time, modified_at: Time },
-    ...{ soak_seconds: Type.Number(), max_parallel: count, max_failures: count },
+    status: oneOf(rolloutStatuses),
+    message: text,
+    started_by: text,
+    created_at: Time,
+    modified_at: Time,
+    soak_seconds: Type.Number(),
+    max_parallel: count,
+    max_failures: count,
     waves: Type.Array(
       object({ shard: text, stage: oneOf(["canary", "early", "rest"]), clusters: count, updating: count, updated: count, failed: count }),
     ),
@@ -56,14 +69,18 @@ async function steered(db: Database, actor: string, id: string, verb: Steering, 
 
 export const fleetRoutes = [
   route({
-    ...{ ...common, id: "ListShards", summary: "List the shards with their releases, versions and health" },
+    ...common,
+    id: "ListShards",
+    summary: "List the shards with their releases, versions and health",
     method: "GET",
     path: "/fleet/shards",
     answer: object({ items: Type.Array(Shard) }),
     handle: async ({ service }) => ({ items: await shardViews(service.db) }),
   }),
   route({
-    ...{ ...common, id: "AcceptRelease", summary: "Give a shard to a release of honest-paas without checking its plans" },
+    ...common,
+    id: "AcceptRelease",
+    summary: "Give a shard to a release of honest-paas without checking its plans",
     method: "PUT",
     path: "/fleet/shards/{shard}/release",
     body: object({
@@ -76,7 +93,9 @@ export const fleetRoutes = [
     },
   }),
   route({
-    ...{ ...common, id: "MoveClusters", summary: "Move idle clusters to another shard" },
+    ...common,
+    id: "MoveClusters",
+    summary: "Move idle clusters to another shard",
     method: "POST",
     path: "/fleet/shards/{shard}/move",
     body: object({ to: Name, count: Type.Integer({ minimum: 1, maximum: 500 }) }),
@@ -86,7 +105,9 @@ export const fleetRoutes = [
     }),
   }),
   route({
-    ...{ ...common, id: "ListTroubledClusters", summary: "List up to 500 clusters with a failed run, a health issue or drift" },
+    ...common,
+    id: "ListTroubledClusters",
+    summary: "List up to 500 clusters with a failed run, a health issue or drift",
     method: "GET",
     path: "/fleet/issues",
     query: object({ shard: Type.Optional(Name) }),
@@ -104,14 +125,18 @@ export const fleetRoutes = [
     handle: async ({ service, query }) => ({ items: (await troubledClusters(service.db, query.shard)).slice(0, 500) }),
   }),
   route({
-    ...{ ...common, id: "ListRollouts", summary: "List the 20 newest rollouts, unfinished ones first" },
+    ...common,
+    id: "ListRollouts",
+    summary: "List the 20 newest rollouts, unfinished ones first",
     method: "GET",
     path: "/fleet/rollouts",
     answer: object({ items: Type.Array(Rollout) }),
     handle: async ({ service }) => ({ items: await rolloutViews(service.db) }),
   }),
   route({
-    ...{ ...common, id: "StartRollout", summary: "Start a rollout of a Kubernetes patch, or of each shard's release" },
+    ...common,
+    id: "StartRollout",
+    summary: "Start a rollout of a Kubernetes patch, or of each shard's release",
     method: "POST",
     path: "/fleet/rollouts",
     body: object({
@@ -128,21 +153,27 @@ export const fleetRoutes = [
     },
   }),
   route({
-    ...{ ...common, id: "DescribeRollout", summary: "Show a rollout with its waves" },
+    ...common,
+    id: "DescribeRollout",
+    summary: "Show a rollout with its waves",
     method: "GET",
     path: "/fleet/rollouts/{rollout}",
     answer: Rollout,
     handle: ({ service, params }) => viewOf(service.db, params.rollout),
   }),
   route({
-    ...{ ...common, id: "PauseRollout", summary: "Start no more updates until the rollout is resumed" },
+    ...common,
+    id: "PauseRollout",
+    summary: "Start no more updates until the rollout is resumed",
     method: "POST",
     path: "/fleet/rollouts/{rollout}/pause",
     answer: Rollout,
     handle: ({ service, who, params }) => steered(service.db, who.actor, params.rollout, "pause"),
   }),
   route({
-    ...{ ...common, id: "ResumeRollout", summary: "Continue a paused or halted rollout" },
+    ...common,
+    id: "ResumeRollout",
+    summary: "Continue a paused or halted rollout",
     method: "POST",
     path: "/fleet/rollouts/{rollout}/resume",
     body: object({
@@ -152,7 +183,9 @@ export const fleetRoutes = [
     handle: ({ service, who, params, body }) => steered(service.db, who.actor, params.rollout, "resume", body.skip_failed),
   }),
   route({
-    ...{ ...common, id: "CancelRollout", summary: "End a rollout for good; nothing is rolled back" },
+    ...common,
+    id: "CancelRollout",
+    summary: "End a rollout for good; nothing is rolled back",
     method: "POST",
     path: "/fleet/rollouts/{rollout}/cancel",
     answer: Rollout,

@@ -12,7 +12,8 @@ import { route } from "../route.js";
 import { Done, nullable, object, oneOf, Time } from "../schemas.js";
 import { listOf, Name } from "./shared.js";
 
-const [tag, changing] = ["Keys", inProject("change-keys")];
+const tag = "Keys";
+const changing = inProject("change-keys");
 
 const Trust = Type.Array(
   object({ issuer: Name, subject: Type.String({ maxLength: 512, pattern: "^[^*]+\\*?$", description: 'It may end in "*".' }) }),
@@ -27,7 +28,11 @@ const Account = object(
 type Row = Awaited<ReturnType<typeof putAccount>>;
 
 const accountView = ({ project_id: projectId, kind, name, role, wide_roles, trust, created_at }: Row) => ({
-  ...{ name, arn: principalArn({ projectId, kind, name }), role, other_roles: wide_roles, trust },
+  name,
+  arn: principalArn({ projectId, kind, name }),
+  role,
+  other_roles: wide_roles,
+  trust,
   created_at: created_at.toISOString(),
 });
 
@@ -141,7 +146,11 @@ export const accountRoutes = [
     ),
     handle: async ({ who, service }) => ({
       items: (await keysOf(service.db, who.project.id).limit(1_000).execute()).map(({ id, kind, principal, created_at, expires_at }) => ({
-        ...{ id, kind, principal, created_at: created_at.toISOString(), expires_at: expires_at?.toISOString() ?? null },
+        id,
+        kind,
+        principal,
+        created_at: created_at.toISOString(),
+        expires_at: expires_at?.toISOString() ?? null,
       })),
     }),
   }),

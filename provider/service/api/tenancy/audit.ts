@@ -7,12 +7,18 @@ import { raw, route } from "../route.js";
 import { nullable, object, oneOf, Time } from "../schemas.js";
 import { auditWide, Name } from "./shared.js";
 
-const [tag, access] = ["Audit", wide("read-audit")];
+const tag = "Audit";
+const access = wide("read-audit");
 const Cursor = Type.String({ pattern: "^[0-9]{1,18}$", description: "The id of the last record that you have." });
 
 const Record = object(
   {
-    ...{ id: Cursor, at: Time, project: nullable(Type.String()), actor: Type.String(), operation: Type.String(), target: Type.String() },
+    id: Cursor,
+    at: Time,
+    project: nullable(Type.String()),
+    actor: Type.String(),
+    operation: Type.String(),
+    target: Type.String(),
     outcome: Type.String({ description: '"accepted", or the kind of the refusal.' }),
     request_id: nullable(Type.String()),
   },
@@ -45,8 +51,14 @@ async function records(db: Database, organizationId: string, { cursor, project, 
     .limit(limit);
   const rows = await (cursor === undefined ? all : all.where("id", order === "newest" ? "<" : ">", cursor)).execute();
   return rows.map(({ id, at, project_id, actor, operation, target, outcome, request_id }) => ({
-    ...{ id, at: at.toISOString(), project: projects.find((one) => one.id === project_id)?.name ?? null },
-    ...{ actor, operation, target, outcome, request_id },
+    id,
+    at: at.toISOString(),
+    project: projects.find((one) => one.id === project_id)?.name ?? null,
+    actor,
+    operation,
+    target,
+    outcome,
+    request_id,
   }));
 }
 

@@ -11,7 +11,8 @@ import { raw, route } from "../route.js";
 import { nullable, object, Time } from "../schemas.js";
 import { auditWide, listOf } from "./shared.js";
 
-const [tag, billing] = ["Usage", wide("read-billing")];
+const tag = "Usage";
+const billing = wide("read-billing");
 const Month = Type.String({ pattern: "^[2-9][0-9]{3}-(0[1-9]|1[0-2])$", description: 'In UTC, such as "2026-12".' });
 const InMonth = object({ month: Type.Optional(Month) });
 const Amount = Type.String({ description: "An exact decimal number." });
@@ -20,7 +21,10 @@ const priced = { project: Type.String(), meter: Type.String(), unit: Type.String
 
 const Usage = object(
   {
-    ...{ month: Month, currency: nullable(Type.String()), total: Amount, unpriced: Unpriced },
+    month: Month,
+    currency: nullable(Type.String()),
+    total: Amount,
+    unpriced: Unpriced,
     items: Type.Array(object({ day: Type.String({ format: "date" }), cluster: nullable(Type.String()), ...priced })),
   },
   { title: "Usage" },
@@ -28,7 +32,11 @@ const Usage = object(
 
 const Invoice = object(
   {
-    ...{ month: Month, currency: Type.String(), total: Amount, unpriced: Unpriced, closed_at: nullable(Time) },
+    month: Month,
+    currency: Type.String(),
+    total: Amount,
+    unpriced: Unpriced,
+    closed_at: nullable(Time),
     number: nullable(Type.String({ description: "An open invoice has none, and still changes." })),
     amount_due: Type.String({ description: "The total, rounded to the currency's smallest unit." }),
     lines: Type.Array(object({ ...priced, description: Type.String() })),

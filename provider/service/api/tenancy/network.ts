@@ -43,7 +43,11 @@ async function networkView(db: Database, projectId: string) {
 async function addressViews(db: Database, { id, settings }: Project) {
   const host = objectAt(objectAt(settings.cluster, "iaas"), "local").published_address ?? "127.0.0.1";
   return (await listAddresses(db, id).execute()).map(({ name, status, ips, local_port: port, cluster, issues, created_at }) => ({
-    ...{ name, status, addresses: port === null ? ips : [`${host}:${port}`], cluster, issues },
+    name,
+    status,
+    addresses: port === null ? ips : [`${host}:${port}`],
+    cluster,
+    issues,
     created_at: created_at.toISOString(),
   }));
 }

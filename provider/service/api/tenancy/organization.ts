@@ -13,14 +13,20 @@ import { route } from "../route.js";
 import { Done, nullable, object, oneOf, Time } from "../schemas.js";
 import { changeOrganization, Id, listOf, Name, QuotaUse, quotaUse } from "./shared.js";
 
-const [tag, reading, changing] = ["Organization", wide("read-organization"), wide("change-organization")];
+const tag = "Organization";
+const reading = wide("read-organization");
+const changing = wide("change-organization");
 const Texts = Type.Array(Type.String());
 const Short = Type.String({ minLength: 1, maxLength: 256 });
 const Declared = Type.Boolean({ description: "The operator has declared it, so the API cannot change it." });
 
 const Member = object(
   {
-    ...{ id: Id, issuer: Type.String(), subject: Type.String(), groups: Texts, signed_in_at: Time },
+    id: Id,
+    issuer: Type.String(),
+    subject: Type.String(),
+    groups: Texts,
+    signed_in_at: Time,
     name: Type.String({ description: "As the issuer displays the person." }),
     principal: Type.String({ description: "The person's name in ARNs and in the audit log." }),
     roles: Type.Array(object({ role: oneOf(allRoles), project: nullable(Type.String()) })),
@@ -35,15 +41,28 @@ const Binding = object(
 
 const IssuerView = object(
   {
-    ...{ name: Type.String(), url: Type.String(), client_id: Type.String(), has_client_secret: Type.Boolean() },
-    ...{ groups_claim: Type.String(), scopes: Texts, sign_in: Type.Boolean(), declared: Declared },
+    name: Type.String(),
+    url: Type.String(),
+    client_id: Type.String(),
+    has_client_secret: Type.Boolean(),
+    groups_claim: Type.String(),
+    scopes: Texts,
+    sign_in: Type.Boolean(),
+    declared: Declared,
     redirect_path: Type.String({ description: "Register the service's origin with this path as the client's redirect URI." }),
   },
   { title: "Issuer" },
 );
 
 const issuerView = ({ name, organization, url, client_id, client_secret, groups_claim, scopes, sign_in, declared }: Issuer) => ({
-  ...{ name, url, client_id, has_client_secret: client_secret !== null, groups_claim, scopes, sign_in, declared },
+  name,
+  url,
+  client_id,
+  has_client_secret: client_secret !== null,
+  groups_claim,
+  scopes,
+  sign_in,
+  declared,
   redirect_path: `/auth/callback/${organization}/${name}`,
 });
 
@@ -63,7 +82,9 @@ async function members(db: Database, organizationId: string) {
     .orderBy("p.name")
     .execute();
   return users.map(({ wide_roles, signed_in_at, ...user }) => ({
-    ...{ ...user, principal: userName(user.issuer, user.subject), signed_in_at: signed_in_at.toISOString() },
+    ...user,
+    principal: userName(user.issuer, user.subject),
+    signed_in_at: signed_in_at.toISOString(),
     roles: [
       ...wide_roles.map((role) => ({ role, project: null })),
       ...held.flatMap(({ user_id, role, project }) => (user_id === user.id ? [{ role, project }] : [])),
@@ -85,7 +106,9 @@ export const organizationRoutes = [
     access: reading,
     answer: object(
       {
-        ...{ id: Id, name: Type.String(), quota: QuotaUse },
+        id: Id,
+        name: Type.String(),
+        quota: QuotaUse,
         issuer_hosts: Type.Array(Type.String(), { description: "The origins at which the operator allows issuers." }),
         projects: Type.Array(object({ id: Type.String(), name: Type.String(), quota: QuotaUse })),
       },
@@ -106,7 +129,9 @@ export const organizationRoutes = [
         .execute();
       const used = await footprints(db, id);
       return {
-        ...{ ...organization, quota: quotaUse(quota, sumOf([...used.values()])), issuer_hosts: hosts.map(({ origin }) => origin) },
+        ...organization,
+        quota: quotaUse(quota, sumOf([...used.values()])),
+        issuer_hosts: hosts.map(({ origin }) => origin),
         projects: projects.map((project) => ({ ...project, quota: quotaUse(project.quota, used.get(project.id) ?? sumOf([])) })),
       };
     },

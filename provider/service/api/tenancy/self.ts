@@ -31,10 +31,16 @@ export const selfRoutes = [
       { title: "Self" },
     ),
     handle: async ({ who }) => ({
-      ...{ kind: who.kind, name: who.name, organization: who.organization, roles: who.wideRoles },
+      kind: who.kind,
+      name: who.name,
+      organization: who.organization,
+      roles: who.wideRoles,
       actions: actions.filter((action) => !isProjectAction(action) && allows(heldRoles(who), action)),
       projects: who.projects.map(({ project: { id, name }, principal }) => ({
-        ...{ id, name, role: principal.role, arn: principalArn(principal) },
+        id,
+        name,
+        role: principal.role,
+        arn: principalArn(principal),
         actions: actions.filter((action) => isProjectAction(action) && allows(rolesOf(principal), action)),
       })),
     }),

@@ -57,7 +57,9 @@ function entryOf(
 }
 
 export const newEntry = (given: Given, policies: readonly AssociatedPolicy[] = []): NewResource => ({
-  ...{ kind: "access-entry", name: given.principalArn, tags: checkTags(given.tags) },
+  kind: "access-entry",
+  name: given.principalArn,
+  tags: checkTags(given.tags),
   config: { spec: {}, recorded: entryOf(given, policies) },
 });
 
@@ -65,8 +67,15 @@ function entryView(cluster: Resource, entry: Resource, region: string): Json {
   const { username, groups } = accessEntryOf(entry);
   return {
     accessEntry: {
-      ...{ clusterName: cluster.name, principalArn: entry.name, accessEntryArn: arnOf(region, cluster, entry), type: "STANDARD" },
-      ...{ username, kubernetesGroups: groups, tags: entry.tags, createdAt: epoch(entry.created_at), modifiedAt: epoch(entry.modified_at) },
+      clusterName: cluster.name,
+      principalArn: entry.name,
+      accessEntryArn: arnOf(region, cluster, entry),
+      type: "STANDARD",
+      username,
+      kubernetesGroups: groups,
+      tags: entry.tags,
+      createdAt: epoch(entry.created_at),
+      modifiedAt: epoch(entry.modified_at),
     },
   };
 }
@@ -74,7 +83,8 @@ function entryView(cluster: Resource, entry: Resource, region: string): Json {
 const policyView = ({ name, namespaces, associatedAt, modifiedAt }: AssociatedPolicy): Json => ({
   policyArn: policyArn(name),
   accessScope: { type: namespaces ? "namespace" : "cluster", namespaces: namespaces ?? [] },
-  ...{ associatedAt: epoch(associatedAt), modifiedAt: epoch(modifiedAt) },
+  associatedAt: epoch(associatedAt),
+  modifiedAt: epoch(modifiedAt),
 });
 
 function namespacesOf({ type, namespaces = [] }: Inputs["AssociateAccessPolicy"]["accessScope"]): readonly string[] | null {
@@ -157,7 +167,8 @@ export const accessEntryOperations: Operations<
     fields,
     async change(input, change) {
       const [cluster, entry] = await find(change, input);
-      const [name, held] = [policyOf("policyArn", input.policyArn), accessEntryOf(entry)];
+      const name = policyOf("policyArn", input.policyArn);
+      const held = accessEntryOf(entry);
       const associatedAt = held.policies.find((one) => one.name === name)?.associatedAt ?? Date.now();
       const policy = { name, namespaces: namespacesOf(input.accessScope), associatedAt, modifiedAt: Date.now() };
       const policies = [...held.policies.filter((one) => one.name !== name), policy];
@@ -169,7 +180,8 @@ export const accessEntryOperations: Operations<
     action,
     async change(input, change) {
       const [cluster, entry] = await find(change, input);
-      const [name, held] = [policyOf("policyArn", input.policyArn), accessEntryOf(entry)];
+      const name = policyOf("policyArn", input.policyArn);
+      const held = accessEntryOf(entry);
       const policies = held.policies.filter((one) => one.name !== name);
       if (policies.length === held.policies.length)
         throw new Refusal("not-found", `The policy ${name} is not associated with ${entry.name}.`);

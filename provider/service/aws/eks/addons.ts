@@ -44,9 +44,18 @@ function addonView(cluster: Resource, addon: Resource, region: string): Json {
   const version = builtInAddons.includes(addon.name) ? offered(addon.name, versionOf(cluster)).defaultVersion : spec.addon_version;
   return {
     addon: {
-      ...{ addonName: addon.name, clusterName: cluster.name, addonArn: arnOf(region, cluster, addon), status: addon.status },
-      ...{ addonVersion: `v${version}`, configurationValues: spec.configuration_values, namespaceConfig: { namespace: spec.namespace } },
-      ...{ createdAt: epoch(addon.created_at), modifiedAt: epoch(addon.modified_at), tags: addon.tags, publisher, owner: publisher },
+      addonName: addon.name,
+      clusterName: cluster.name,
+      addonArn: arnOf(region, cluster, addon),
+      status: addon.status,
+      addonVersion: `v${version}`,
+      configurationValues: spec.configuration_values,
+      namespaceConfig: { namespace: spec.namespace },
+      createdAt: epoch(addon.created_at),
+      modifiedAt: epoch(addon.modified_at),
+      tags: addon.tags,
+      publisher,
+      owner: publisher,
       health: healthOf(addon, "InternalFailure"),
     },
   };
@@ -61,7 +70,9 @@ function versionsView({ addonName, kubernetesVersion }: Inputs["DescribeAddonVer
   return [...new Set(offers.map(({ name }) => name))].map((name) => {
     const own = offers.filter((one) => one.name === name);
     const addonVersions = [...new Set(own.flatMap(({ versions }) => versions))].map((version) => ({
-      ...{ addonVersion: `v${version}`, requiresConfiguration: false, requiresIamPermissions: false },
+      addonVersion: `v${version}`,
+      requiresConfiguration: false,
+      requiresIamPermissions: false,
       compatibilities: own
         .filter(({ versions }) => versions.includes(version))
         .map(({ clusterVersion, defaultVersion }) => ({
@@ -93,7 +104,9 @@ export const addonOperations: Operations<
           `got ${JSON.stringify(namespace)}. Allowed: ${builtIn ? addon.namespace : "a DNS label"}.`,
         );
       const spec = {
-        ...{ addon_name: addon.name, addon_version: versionIn(addon, input.addonVersion || addon.defaultVersion), namespace },
+        addon_name: addon.name,
+        addon_version: versionIn(addon, input.addonVersion || addon.defaultVersion),
+        namespace,
         configuration_values: checkValues(addon.name, input.configurationValues) || undefined,
         resolve_conflicts_on_create: input.resolveConflicts === "OVERWRITE" ? "OVERWRITE" : "NONE",
       };

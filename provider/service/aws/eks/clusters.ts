@@ -13,8 +13,13 @@ import { newEntry } from "./access-entries.js";
 import { arnOf, checkTags, epoch, healthOf, paramsOf, updateView, vpcId, zonesOf } from "./views.js";
 
 const statuses: Readonly<Record<Status, string>> = {
-  ...{ CREATING: "CREATING", ACTIVE: "ACTIVE", UPDATING: "UPDATING", DELETING: "DELETING" },
-  ...{ CREATE_FAILED: "FAILED", UPDATE_FAILED: "ACTIVE", DELETE_FAILED: "DELETING" },
+  CREATING: "CREATING",
+  ACTIVE: "ACTIVE",
+  UPDATING: "UPDATING",
+  DELETING: "DELETING",
+  CREATE_FAILED: "FAILED",
+  UPDATE_FAILED: "ACTIVE",
+  DELETE_FAILED: "DELETING",
 };
 const platformVersion = "eks.1";
 const everywhere = "0.0.0.0/0";
@@ -32,15 +37,23 @@ function clusterView(cluster: Resource, region: string): Json {
   const serviceIpv4Cidr = objectAt(spec, "kubernetes_network_config").service_ipv4_cidr ?? "10.96.0.0/16";
   return {
     cluster: {
-      ...{ name: cluster.name, arn: arnOf(region, cluster), createdAt: epoch(cluster.created_at), status: statuses[cluster.status] },
-      ...{ version: minorOf(spec.version), platformVersion, endpoint, certificateAuthority: { data }, tags: cluster.tags },
+      name: cluster.name,
+      arn: arnOf(region, cluster),
+      createdAt: epoch(cluster.created_at),
+      status: statuses[cluster.status],
+      version: minorOf(spec.version),
+      platformVersion,
+      endpoint,
+      certificateAuthority: { data },
+      tags: cluster.tags,
       roleArn: recorded.roleArn,
       resourcesVpcConfig: { ...objectAt(recorded, "resourcesVpcConfig"), vpcId: vpcId(cluster.project_id), securityGroupIds: [] },
       kubernetesNetworkConfig: { serviceIpv4Cidr, ipFamily: "ipv4", elasticLoadBalancing: { enabled: false } },
       logging: { clusterLogging: logs.filter(({ types }) => types.length > 0) },
       accessConfig: { authenticationMode: recorded.authenticationMode },
       upgradePolicy: { supportType: recorded.supportType },
-      ...{ deletionProtection: recorded.deletionProtection, controlPlaneScalingConfig: { tier: "standard" } },
+      deletionProtection: recorded.deletionProtection,
+      controlPlaneScalingConfig: { tier: "standard" },
       health: healthOf(cluster, "InternalFailure"),
     },
   };
@@ -123,7 +136,10 @@ export const clusterOperations: Operations<
           ...(serviceCidr ? { kubernetes_network_config: { service_ipv4_cidr: serviceCidr } } : {}),
         },
         recorded: {
-          ...{ roleArn: input.roleArn, authenticationMode: "API", supportType: "STANDARD", deletionProtection: false },
+          roleArn: input.roleArn,
+          authenticationMode: "API",
+          supportType: "STANDARD",
+          deletionProtection: false,
           resourcesVpcConfig: { subnetIds: [], endpointPublicAccess: true, endpointPrivateAccess: false, publicAccessCidrs: [everywhere] },
         },
       };
@@ -172,9 +188,13 @@ export const clusterOperations: Operations<
         throw invalid("kubernetesNetworkConfig.serviceIpv4Cidr", `cannot be changed after the cluster is created; it is ${current}.`);
       const network = input.resourcesVpcConfig;
       const params = paramsOf({
-        ...{ EndpointPublicAccess: network?.endpointPublicAccess, EndpointPrivateAccess: network?.endpointPrivateAccess },
-        ...{ PublicAccessCidrs: network?.publicAccessCidrs, Subnets: network?.subnetIds, ClusterLogging: input.logging },
-        ...{ AuthenticationMode: input.accessConfig?.authenticationMode, UpgradePolicy: input.upgradePolicy },
+        EndpointPublicAccess: network?.endpointPublicAccess,
+        EndpointPrivateAccess: network?.endpointPrivateAccess,
+        PublicAccessCidrs: network?.publicAccessCidrs,
+        Subnets: network?.subnetIds,
+        ClusterLogging: input.logging,
+        AuthenticationMode: input.accessConfig?.authenticationMode,
+        UpgradePolicy: input.upgradePolicy,
         DeletionProtection: input.deletionProtection,
       });
       const [, type = "ConfigUpdate"] = updateTypes.find(([field]) => input[field] !== undefined) ?? [];
@@ -184,8 +204,13 @@ export const clusterOperations: Operations<
   DescribeClusterVersions: {
     async read({ clusterVersions = [], defaultOnly, status, versionStatus }, _scope, { pager }) {
       const all = [...new Set(supportedVersions.map(minorOf))].map((minor) => ({
-        ...{ clusterVersion: minor, kubernetesPatchVersion: resolveVersion(minor), defaultVersion: minor === minorOf(defaultVersion) },
-        ...{ clusterType: "eks", defaultPlatformVersion: platformVersion, status: "standard-support", versionStatus: "STANDARD_SUPPORT" },
+        clusterVersion: minor,
+        kubernetesPatchVersion: resolveVersion(minor),
+        defaultVersion: minor === minorOf(defaultVersion),
+        clusterType: "eks",
+        defaultPlatformVersion: platformVersion,
+        status: "standard-support",
+        versionStatus: "STANDARD_SUPPORT",
       }));
       const wanted = all
         .filter((one) => clusterVersions.length === 0 || clusterVersions.includes(one.clusterVersion))

@@ -17,8 +17,12 @@ function configOf({ settings }: Project, oidc: Inputs["AssociateIdentityProvider
     throw invalid("oidc.issuerUrl", `is not among the operator's issuers. Allowed: ${allowed.map(({ url }) => url).join(", ") || "none"}.`);
   const prefix = `${issuer.url}#`;
   const spec = {
-    ...{ name: newSlug(oidc.identityProviderConfigName), issuer_url: issuer.url, ca: issuer.ca, audiences: [oidc.clientId] },
-    ...{ username_claim: oidc.usernameClaim || undefined, username_prefix: oidc.usernamePrefix || prefix },
+    name: newSlug(oidc.identityProviderConfigName),
+    issuer_url: issuer.url,
+    ca: issuer.ca,
+    audiences: [oidc.clientId],
+    username_claim: oidc.usernameClaim || undefined,
+    username_prefix: oidc.usernamePrefix || prefix,
     ...(oidc.groupsClaim ? { groups_claim: oidc.groupsClaim, groups_prefix: oidc.groupsPrefix || prefix } : {}),
     required_claims: oidc.requiredClaims,
   };

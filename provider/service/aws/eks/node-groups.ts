@@ -23,10 +23,18 @@ function groupView(cluster: Resource, group: Resource, region: string): Json {
   return {
     nodegroup: {
       ...recorded,
-      ...{ nodegroupName: group.name, nodegroupArn: arnOf(region, cluster, group), clusterName: cluster.name, tags: group.tags },
-      ...{ createdAt: epoch(group.created_at), modifiedAt: epoch(group.modified_at) },
-      ...{ version: minorOf(spec.version), releaseVersion: spec.version, capacityType: spec.capacity_type ?? "ON_DEMAND" },
-      ...{ scalingConfig: { minSize, maxSize, desiredSize }, labels: objectAt(spec, "labels"), taints: taintsOf(spec) },
+      nodegroupName: group.name,
+      nodegroupArn: arnOf(region, cluster, group),
+      clusterName: cluster.name,
+      tags: group.tags,
+      createdAt: epoch(group.created_at),
+      modifiedAt: epoch(group.modified_at),
+      version: minorOf(spec.version),
+      releaseVersion: spec.version,
+      capacityType: spec.capacity_type ?? "ON_DEMAND",
+      scalingConfig: { minSize, maxSize, desiredSize },
+      labels: objectAt(spec, "labels"),
+      taints: taintsOf(spec),
       nodeRepairConfig: spec.node_repair_config && { enabled: objectAt(spec, "node_repair_config").enabled },
       // EKS has no status for a failed update, and a group that is not as it was asked to be is not healthy.
       status: group.status === "UPDATE_FAILED" || isDegraded(group) ? "DEGRADED" : group.status,
@@ -121,7 +129,8 @@ export const nodeGroupOperations: Operations<
     fields: "node group",
     async change(input, change, { region }) {
       const cluster = await change.cluster(input.clusterName);
-      const [name, config] = [checkName("nodegroupName", input.nodegroupName), newConfig(input, cluster, change.project)];
+      const name = checkName("nodegroupName", input.nodegroupName);
+      const config = newConfig(input, cluster, change.project);
       return groupView(
         cluster,
         await change.createPart(cluster, { kind: "node-group", name, config, tags: checkTags(input.tags) }),
@@ -156,11 +165,17 @@ export const nodeGroupOperations: Operations<
       const group = await change.part(await change.cluster(input.clusterName), "node-group", input.nodegroupName);
       const { scalingConfig: size, labels, taints, updateConfig: update } = input;
       const params = paramsOf({
-        ...{ MinSize: size?.minSize, MaxSize: size?.maxSize, DesiredSize: size?.desiredSize },
-        ...{ LabelsToAdd: labels?.addOrUpdateLabels, LabelsToRemove: labels?.removeLabels },
-        ...{ TaintsToAdd: taints?.addOrUpdateTaints, TaintsToRemove: taints?.removeTaints },
-        ...{ MaxUnavailable: update?.maxUnavailable, MaxUnavailablePercentage: update?.maxUnavailablePercentage },
-        ...{ UpdateStrategy: update?.updateStrategy, NodeRepairEnabled: input.nodeRepairConfig?.enabled },
+        MinSize: size?.minSize,
+        MaxSize: size?.maxSize,
+        DesiredSize: size?.desiredSize,
+        LabelsToAdd: labels?.addOrUpdateLabels,
+        LabelsToRemove: labels?.removeLabels,
+        TaintsToAdd: taints?.addOrUpdateTaints,
+        TaintsToRemove: taints?.removeTaints,
+        MaxUnavailable: update?.maxUnavailable,
+        MaxUnavailablePercentage: update?.maxUnavailablePercentage,
+        UpdateStrategy: update?.updateStrategy,
+        NodeRepairEnabled: input.nodeRepairConfig?.enabled,
       });
       const config = withSettings({ ...group.config, spec: withLabelsAndTaints(group.config.spec, input) }, input);
       return updateView(await change.revise(group, config, { type: "ConfigUpdate", params }));

@@ -41,7 +41,10 @@ export function healthOf(resource: Resource, failure: string): Json {
 
 export const updateView = ({ id, status, type, params, created_at, issues }: Update): Json => ({
   update: {
-    ...{ id, status, type, createdAt: epoch(created_at) },
+    id,
+    status,
+    type,
+    createdAt: epoch(created_at),
     // An update from /api/v1 has fields of the spec, in lower case, which the closed list of EKS lacks.
     params: params.filter((one) => /^[A-Z]/.test(one.type)),
     errors: issues.map((issue) => ({ errorCode: "Unknown", errorMessage: issueText(issue), resourceIds: [] })),

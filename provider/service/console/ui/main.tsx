@@ -58,7 +58,8 @@ function Content({ path }: { readonly path: Path }) {
 }
 
 function Shell({ self }: { readonly self: Self }) {
-  const [path, signOut] = [usePath(), useAction()];
+  const path = usePath();
+  const signOut = useAction();
   const inProject = path[0] === "projects";
   const project = self.projects.find(({ name }) => name === (inProject ? path[1] : localStorage.getItem("project"))) ?? self.projects[0];
   const allowed = widePages.filter(([, , , action]) => self.actions.includes(action));

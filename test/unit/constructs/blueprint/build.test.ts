@@ -11,7 +11,8 @@ const content = (blueprint: Blueprint): ReadonlyMap<string, string> => {
   return new Map([...blueprint.blocks, ...members].map((one) => [one.id, JSON.stringify(one)]));
 };
 const changed = (before: Blueprint, after: Blueprint): readonly string[] => {
-  const [a, b] = [content(before), content(after)];
+  const a = content(before);
+  const b = content(after);
   return [...new Set([...a.keys(), ...b.keys()])].filter((id) => a.get(id) !== b.get(id)).sort();
 };
 

@@ -10,7 +10,8 @@ import { clusterOn, inputOf } from "../../../support/cloud-specs.js";
 
 const integrated = (cloud: CloudName, more: object = {}) =>
   clusterOn(cloud, { more: { cloud_integration: integrationOn(cloud), ...more } });
-const [region, instanceType] = ["topology.kubernetes.io/region", "node.kubernetes.io/instance-type"];
+const region = "topology.kubernetes.io/region";
+const instanceType = "node.kubernetes.io/instance-type";
 
 it.each<[CloudName, string]>([
   ["aws", "aws:///ZONE/"],
@@ -19,7 +20,8 @@ it.each<[CloudName, string]>([
   ["hcloud", "hcloud://"],
   ["local", "local://"],
 ])("on %s, replaces only workers and gives them the provider ID %sID", (cloud, prefix) => {
-  const [off, on] = [clusterOn(cloud).blueprint, integrated(cloud).blueprint];
+  const off = clusterOn(cloud).blueprint;
+  const on = integrated(cloud).blueprint;
   expect(on.controlPlanes.map(({ release }) => release)).toEqual(off.controlPlanes.map(({ release }) => release));
   for (const { labels } of on.controlPlanes) expect(labels["node.kubernetes.io/exclude-from-external-load-balancers"]).toBe("");
   const revisions = off.groups.flatMap(({ workers }) => workers.map(({ release }) => release));

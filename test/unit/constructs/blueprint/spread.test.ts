@@ -59,7 +59,8 @@ describe("countsPerZone", () => {
   it("takes from the others no more than the new zone gets when the group does not grow", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 0, max: 50 }), (n, total) => {
-        const [before, after] = [keys(zones(n), total), keys(zones(n + 1), total)];
+        const before = keys(zones(n), total);
+        const after = keys(zones(n + 1), total);
         const gone = [...before].filter((key) => !after.has(key)).length;
         return gone === (countsPerZone(zones(n + 1), total).get(`z${n}`) ?? 0);
       }),

@@ -63,7 +63,8 @@ describe("backups", () => {
       return { barrier: honest_barrier, rest };
     };
     const target = { s3: { ...s3, accessKeyId: "AKIDKEY", secretAccessKey: "SECRETKEY" }, passphrase: "PASSPHRASE of a user" };
-    const [plain, full] = [synthOf(), synthOf({ schedule: "1h", keep: 3, drillEvery: "off", target })];
+    const plain = synthOf();
+    const full = synthOf({ schedule: "1h", keep: 3, drillEvery: "off", target });
     expect(full.rest).toEqual(plain.rest);
     expect(full.barrier).not.toEqual(plain.barrier);
     expect(JSON.stringify(full.rest)).not.toMatch(/AKIDKEY|SECRETKEY|PASSPHRASE/);

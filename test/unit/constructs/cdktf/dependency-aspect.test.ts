@@ -18,8 +18,10 @@ describe("DependencyAspect", () => {
   it("has everything in one construct wait for everything in another", () => {
     const of = stack();
     Aspects.of(of).add(new DependencyAspect());
-    const [first, second] = [new Construct(of, "first"), new Construct(of, "second")];
-    const [a, b] = [thing(first, "a"), thing(second, "b")];
+    const first = new Construct(of, "first");
+    const second = new Construct(of, "second");
+    const a = thing(first, "a");
+    const b = thing(second, "b");
     second.node.addDependency(first);
     expect([...graph(of).direct(b.address)]).toEqual([a.address]);
     expect([...graph(of).direct(a.address)]).toEqual([]);

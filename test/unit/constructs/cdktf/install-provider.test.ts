@@ -42,7 +42,8 @@ describe("installProvider", () => {
   });
 
   it("leaves what is the same alone, and replaces what is not, everywhere", () => {
-    const [from, stack] = [bundle(), folder()];
+    const from = bundle();
+    const stack = folder();
     const [first = "", second = ""] = installProvider(from, stack);
     const before = statSync(join(first, "lib", "provider.cjs"));
     installProvider(from, stack);
@@ -54,7 +55,8 @@ describe("installProvider", () => {
   });
 
   it("locks it, and leaves no file of an earlier build that would change its hash", () => {
-    const [from, stack] = [bundle(), folder()];
+    const from = bundle();
+    const stack = folder();
     writeFileSync(join(from, "lib", "gone.cjs"), "old");
     installProvider(from, stack);
     const lock = (): string => readFileSync(join(stack, ".terraform.lock.hcl"), "utf8");

@@ -34,7 +34,8 @@ it("makes the resources of @cdktf/provider-null", () => {
       ...(ignore_changes ? { ignoreChanges: ignore_changes } : {}),
     };
     const resource = new Resource(stack, name, {
-      ...{ triggers, provider },
+      triggers,
+      provider,
       ...(depends_on.length ? { dependsOn: depends_on.map((fqn) => ({ fqn })) } : {}),
       ...(lifecycle ? { lifecycle: cycle } : {}),
     });

@@ -55,7 +55,8 @@ describe("a token", () => {
 
   it("may come from another stack", () => {
     const app = Testing.stubVersion(new App({ outdir: Testing.app().outdir, stackTraces: false }));
-    const [network, stack] = [new TerraformStack(app, "network"), new TerraformStack(app, "demo")];
+    const network = new TerraformStack(app, "network");
+    const stack = new TerraformStack(app, "demo");
     const { stringValue } = new TerraformVariable(network, "x", {});
     new Cluster(stack, "demo", { version: "1.36.3", iaas: { preview: {} }, controlPlane: { image: `${stringValue}-1` } });
     stack.prepareStack();

@@ -14,7 +14,10 @@ const shard = { name: "eu", access, gateway: { addresses: ["10.20.0.11"], cidr: 
 const adopt = { endpoint: "https://192.0.2.10:6443", pki_folder: "/pki", endpoint_names: ["Old.example.com"] };
 const adopted = { mode: "hosted", hosted: { shard }, adopt };
 const input = (controlPlane: object = {}, more: object = {}) => ({
-  ...{ name: "demo", version: "1.36.3", iaas: { local: {} }, kubernetes_network_config: { cni: "none" } },
+  name: "demo",
+  version: "1.36.3",
+  iaas: { local: {} },
+  kubernetes_network_config: { cni: "none" },
   control_plane: { ...adopted, move: { from: "adopted" }, ...controlPlane },
   ...more,
 });

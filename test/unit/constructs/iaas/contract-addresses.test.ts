@@ -10,7 +10,8 @@ const addressesIn = (value: Arg): readonly string[] => {
 };
 
 function covers(range: string, address: string): boolean {
-  const [whole, part] = [parseCidr(range), parseCidr(`${address}/32`)];
+  const whole = parseCidr(range);
+  const part = parseCidr(`${address}/32`);
   return whole !== null && part !== null && contains(whole, part);
 }
 

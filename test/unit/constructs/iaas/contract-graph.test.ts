@@ -100,7 +100,8 @@ describe.each(clouds)("a change in place on %s", (cloud) => {
   const rows = nothingGoes[cloud] === undefined ? changes(cloud) : [];
   it.skipIf(rows.length === 0)("is one of these", () => expect(rows.length).toBeGreaterThan(1));
   it.each(rows)("%s: what goes is let go of first", (_, from, to) => {
-    const [before, after] = [clusterOn(cloud, from), clusterOn(cloud, to)];
+    const before = clusterOn(cloud, from);
+    const after = clusterOn(cloud, to);
     const gone = before.vendors.filter(({ name }) => !after.byName.has(name));
     const stay = before.vendors.filter(({ name }) => after.byName.has(name));
     for (const { name, lifecycle } of gone)

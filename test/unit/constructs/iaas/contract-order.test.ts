@@ -6,7 +6,8 @@ import { clouds, clusterOn, inputOf } from "../../../support/cloud-specs.js";
 describe.each(clouds)("a group on %s", (cloud) => {
   const { web } = (inputOf(cloud) as unknown as { readonly node_groups: { readonly web: object } }).node_groups;
   const rolling = (update_config: object) => clusterOn(cloud, { groups: { web: { ...web, update_config } } });
-  const [surging, shrinking] = [rolling({ max_surge: 2 }), rolling({ max_unavailable: 2 })];
+  const surging = rolling({ max_surge: 2 });
+  const shrinking = rolling({ max_unavailable: 2 });
   const early = ({ resources }: typeof surging, path: string) =>
     resources.filter(({ name }) => name.startsWith(path)).map(({ lifecycle }) => lifecycle?.createBeforeDestroy ?? false);
 

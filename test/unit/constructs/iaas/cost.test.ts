@@ -46,7 +46,10 @@ const hetzner = { machines: { cpx31: 16.49, CPX21: 9.49 }, disks: { default: 0.0
 
 it("adds the parts up, whatever the case of a type", () => {
   expect(costOn("hcloud", hetzner)).toEqual({
-    ...{ currency: "EUR", min: 118.82, max: 118.82, unpriced: [] },
+    currency: "EUR",
+    min: 118.82,
+    max: 118.82,
+    unpriced: [],
     controlPlane: { currency: "EUR", min: 57.86, max: 57.86, unpriced: [] },
     nodeGroups: { web: expect.objectContaining({ min: 50.97 }), batch: expect.objectContaining({ min: 9.99 }) },
   });
@@ -93,7 +96,8 @@ describe("the constructs", () => {
   }
 
   it("have the estimate with groups that were added later, and change no resource for it", () => {
-    const [priced, plain] = [synth(() => ({ pricing })), synth(() => ({}))];
+    const priced = synth(() => ({ pricing }));
+    const plain = synth(() => ({}));
     expect([priced.cluster.estimatedMonthlyCost?.min, priced.group.estimatedMonthlyCost?.min]).toEqual([50, 30]);
     expect(priced.output).toMatchObject({ currency: "EUR", max: 50, control_plane: { max: 20 }, node_groups: { web: { max: 30 } } });
     expect([plain.output, plain.cluster.estimatedMonthlyCost, plain.group.estimatedMonthlyCost]).toEqual([undefined, null, null]);

@@ -11,24 +11,34 @@ import { clouds, inputOf, theirs } from "../../../support/cloud-specs.js";
 
 /** Fields that no cloud has a say in: they are about the cluster, its nodes and the kit. By their first parts. */
 const everywhere: readonly string[] = [
-  ...[
-    "name",
-    "version",
-    "template_epoch",
-    "component_versions",
-    "iaas",
-    "access",
-    "access_config",
-    "kubernetes_network_config",
-    "upgrade_policy",
-    "workload_identity",
-    "cloud_integration",
-  ],
-  ...["encryption_config", "enabled_cluster_log_types", "audit", "pricing", "autoscaler", "addons", "node_groups.*.autoscaling"],
-  ...["certificates", "backup", "mirror", "restore", "deletion_protection", "on_destroy"],
+  "name",
+  "version",
+  "template_epoch",
+  "component_versions",
+  "iaas",
+  "access",
+  "access_config",
+  "kubernetes_network_config",
+  "upgrade_policy",
+  "workload_identity",
+  "cloud_integration",
+  "encryption_config",
+  "enabled_cluster_log_types",
+  "audit",
+  "pricing",
+  "autoscaler",
+  "addons",
+  "node_groups.*.autoscaling",
+  "certificates",
+  "backup",
+  "mirror",
+  "restore",
+  "deletion_protection",
+  "on_destroy",
   // hosted.test.ts has what each cloud refuses of these.
   ...["mode", "hosted", "move", "adopt"].map((name) => `control_plane.${name}`),
-  ...["vpc_config.cidr", "vpc_config.address_offset"],
+  "vpc_config.cidr",
+  "vpc_config.address_offset",
   ...["replicas", "instance_type", "image", "zones", "etcd_volume.size_gib"].map((name) => `control_plane.${name}`),
   ...["component_flags", "user_data_parts", "drain_timeout_sec", "self_heal"].map((name) => `control_plane.${name}`),
   ...["scaling_config", "image", "version", "zones", "labels", "taint", "update_config"].map((name) => `node_groups.*.${name}`),
@@ -44,7 +54,8 @@ interface Field {
   /** The problem may stand at another field that goes with it. */
   readonly at?: string;
 }
-const [all, one] = [{ ...mappings }, "web"];
+const all = { ...mappings };
+const one = "web";
 const allBut = (...without: readonly CloudName[]): readonly CloudName[] =>
   (Object.keys(all) as CloudName[]).filter((cloud) => !without.includes(cloud));
 const network = (more: object): { readonly network: object } => ({ network: more });

@@ -43,7 +43,8 @@ it("gives clusters of one name in two namespaces different network objects", () 
     clusterOn("kubevirt", { ...settings({ namespace, external_subnet: "external", external_gateway: "192.0.2.1" }), public: true })
       .vendors.map(({ args }) => valueAt(args, ["manifest", "metadata", "name"]))
       .filter((name) => typeof name === "string");
-  const [one, other] = [names(`${"n".repeat(62)}1`), names(`${"n".repeat(62)}2`)];
+  const one = names(`${"n".repeat(62)}1`);
+  const other = names(`${"n".repeat(62)}2`);
   expect(one).toHaveLength(10);
   expect(one.filter((name) => other.includes(name) || name.length > 56)).toEqual([]);
 });

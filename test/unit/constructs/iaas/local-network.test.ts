@@ -7,7 +7,10 @@ import { parse } from "../../../../constructs/spec/parse.js";
 
 const inShared = (name: string, address_offset: number) =>
   parse({
-    ...{ name, version: "1.36.3", iaas: { local: {} }, cloud_integration: {} },
+    name,
+    version: "1.36.3",
+    iaas: { local: {} },
+    cloud_integration: {},
     vpc_config: { network_id: "shared", cidr: "10.77.0.0/24", address_offset },
     node_groups: { workers: { scaling_config: { desired_size: 1 } } },
   }).spec ?? expect.unreachable();

@@ -11,7 +11,8 @@ const named = (...names: readonly string[]) => names.map((name, n) => ({ type: "
 
 it("cuts what is too long, and tells apart what begins alike", () => {
   expect(fitName("short", 32)).toBe("short");
-  const [one, other] = [fitName("a-very-long-name-one", 12), fitName("a-very-long-name-two", 12)];
+  const one = fitName("a-very-long-name-one", 12);
+  const other = fitName("a-very-long-name-two", 12);
   expect(one).not.toBe(other);
   for (const name of [one, other]) expect(name).toMatch(/^a-very-[0-9a-f]{5}$|^a-ver[a-z-]*-[0-9a-f]{5}$/);
   expect(fitName("a-very-long-name-one", 12).length).toBeLessThanOrEqual(12);

@@ -14,12 +14,32 @@ const reproduced: Readonly<Record<PoolCloud, readonly string[]>> = {
   aws: [...ec2, ...network, "metadata_options", "associate_public_ip_address", "instance_market_options", "iam_instance_profile"],
   k2: [...ec2, ...network],
   openstack: [
-    ...["name", "image_id", "flavor_name", "user_data", "availability_zone", "config_drive", "key_pair", "network", "security_groups"],
-    ...["scheduler_hints", "block_device", "metadata"],
+    "name",
+    "image_id",
+    "flavor_name",
+    "user_data",
+    "availability_zone",
+    "config_drive",
+    "key_pair",
+    "network",
+    "security_groups",
+    "scheduler_hints",
+    "block_device",
+    "metadata",
   ],
   hcloud: [
-    ...["name", "server_type", "image", "user_data", "location", "placement_group_id", "public_net", "network", "firewall_ids"],
-    ...["ssh_keys", "keep_disk", "labels"],
+    "name",
+    "server_type",
+    "image",
+    "user_data",
+    "location",
+    "placement_group_id",
+    "public_net",
+    "network",
+    "firewall_ids",
+    "ssh_keys",
+    "keep_disk",
+    "labels",
   ],
 };
 
@@ -91,7 +111,8 @@ describe("the manager's IAM policy", () => {
 
   it("launches only from a template of the cluster, and only instances tagged elastic", () => {
     for (const { Resource, Condition } of allowing("ec2:RunInstances")) {
-      const [resources, condition] = [String(Resource), JSON.stringify(Condition)];
+      const resources = String(Resource);
+      const condition = JSON.stringify(Condition);
       expect(condition).toContain(
         resources.includes("launch-template/") ? "aws:ResourceTag/honest-paas.dev/cluster" : "ec2:LaunchTemplate",
       );

@@ -153,7 +153,8 @@ describe("two clusters", () => {
   });
 
   it("with long names that differ at the end do not collide", () => {
-    const [a, b] = [withGroup("aws", "a".repeat(29), "w"), withGroup("aws", `${"a".repeat(29)}-b`, "w")];
+    const a = withGroup("aws", "a".repeat(29), "w");
+    const b = withGroup("aws", `${"a".repeat(29)}-b`, "w");
     expect(between(a, b)).toEqual([]);
   });
 
@@ -178,7 +179,8 @@ describe("two clusters", () => {
   });
 
   it("are compared across the stacks of an app, but not across apps", () => {
-    const [app, other] = [new RootConstruct(), new RootConstruct()];
+    const app = new RootConstruct();
+    const other = new RootConstruct();
     const stacks = [new Construct(app, "a"), new Construct(app, "b"), new Construct(other, "c")];
     const spec = changed("aws", {});
     expect(stacks.map((stack) => brief(joinApp(stack, () => spec)()))).toEqual([[], ["name.duplicate name"], []]);

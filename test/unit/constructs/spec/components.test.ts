@@ -10,7 +10,8 @@ import { clusterOn, inputOf } from "../../../support/cloud-specs.js";
 
 function machines(more: object) {
   const { blueprint, byName } = clusterOn("aws", { more });
-  const [controlPlane, worker] = [blueprint.controlPlanes[0], blueprint.groups[0]?.workers[0]];
+  const controlPlane = blueprint.controlPlanes[0];
+  const worker = blueprint.groups[0]?.workers[0];
   if (!controlPlane || !worker) throw new Error("the cluster lacks a role");
   return { controlPlane, worker, barrier: byName.get("barrier")?.args };
 }
@@ -29,7 +30,8 @@ it.each([
   [{ kube_router: "2.11.2" }, false, false],
   [{}, false, false],
 ])("%j replaces control plane nodes: %s, workers: %s", (component_versions, controlPlane, worker) => {
-  const [before, after] = [machines({}), machines({ component_versions })];
+  const before = machines({});
+  const after = machines({ component_versions });
   expect(after.controlPlane.release !== before.controlPlane.release).toBe(controlPlane);
   expect(after.worker.release !== before.worker.release).toBe(worker);
 });

@@ -9,7 +9,8 @@ const whole = (over: object) => {
 
 describe("withDefaults", () => {
   it("gives each local cluster its own range and port, derived from its name", () => {
-    const [demo, other] = [whole({}), whole({ name: "other" })];
+    const demo = whole({});
+    const other = whole({ name: "other" });
     expect(demo.vpc_config.cidr).toMatch(/^10\.98\.\d+\.0\/24$/);
     expect(demo.vpc_config.cidr).not.toBe(other.vpc_config.cidr);
     expect(demo.iaas.local?.published_port).not.toBe(other.iaas.local?.published_port);

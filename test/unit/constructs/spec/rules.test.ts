@@ -80,11 +80,9 @@ describe("ranges", () => {
   const nets = (pod: string, service = "10.96.0.0/16") => ({
     kubernetes_network_config: { pod_ipv4_cidr: pod, service_ipv4_cidr: service },
   });
-  const [machines, pods, services] = [
-    "vpc_config.cidr",
-    "kubernetes_network_config.pod_ipv4_cidr",
-    "kubernetes_network_config.service_ipv4_cidr",
-  ];
+  const machines = "vpc_config.cidr";
+  const pods = "kubernetes_network_config.pod_ipv4_cidr";
+  const services = "kubernetes_network_config.service_ipv4_cidr";
   table([
     ["no range at all", { vpc_config: { cidr: "everything" } }, [`${machines} cidr.invalid`]],
     ["IPv6", { vpc_config: { cidr: "fd00::/64" } }, [`${machines} cidr.invalid`]],
@@ -223,7 +221,8 @@ describe("addresses", () => {
 });
 
 describe("certificates", () => {
-  const [lifetime, window] = ["certificates.lifetime certificates.lifetime", "certificates.renew_before certificates.window"];
+  const lifetime = "certificates.lifetime certificates.lifetime";
+  const window = "certificates.renew_before certificates.window";
   table([
     ["a short lifetime", { certificates: { lifetime: "3m" } }, []],
     ["one that no kubelet could follow", { certificates: { lifetime: "179s" } }, [lifetime]],

@@ -54,7 +54,8 @@ describe("max_unavailable_percentage", () => {
     [0, 50, 1],
     [150, 100, 100],
   ])("of %i workers at %i gives the blueprint of max_unavailable = %i", (size, percentage, count) => {
-    const [given, same] = [{ max_unavailable_percentage: percentage }, { max_unavailable: count }];
+    const given = { max_unavailable_percentage: percentage };
+    const same = { max_unavailable: count };
     expect(build(specOf(group(size, given))).groups).toEqual(build(specOf(group(size, same))).groups);
   });
 

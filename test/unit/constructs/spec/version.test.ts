@@ -27,7 +27,8 @@ describe("parseVersion", () => {
 });
 
 it("compares numbers, not texts", () => {
-  const [nine, ten] = [parseVersion("1.9.0"), parseVersion("1.10.0")];
+  const nine = parseVersion("1.9.0");
+  const ten = parseVersion("1.10.0");
   expect(nine && ten && compareVersions(nine, ten)).toBeLessThan(0);
 });
 

@@ -17,8 +17,13 @@ const prices = {
 const january = { valid_from: "2026-01-01", ...prices };
 /** One member with 1 GiB of memory and 10 GiB of disk. */
 const hour = (cores: number): HostedHour => ({
-  ...{ seconds: 3600, free_seconds: 0, gap_seconds: 0, member_seconds: 3600 },
-  ...{ cpu_milliseconds: cores * 3_600_000, memory_byte_seconds: 3600 * 2 ** 30, disk_mib_seconds: 3600 * 10_240 },
+  seconds: 3600,
+  free_seconds: 0,
+  gap_seconds: 0,
+  member_seconds: 3600,
+  cpu_milliseconds: cores * 3_600_000,
+  memory_byte_seconds: 3600 * 2 ** 30,
+  disk_mib_seconds: 3600 * 10_240,
 });
 const charges = (cores: Readonly<Record<string, number>>, pricing: readonly object[] = [january]) => {
   const hours = Object.fromEntries(Object.entries(cores).map(([at, used]) => [`2026-${at}:00:00Z`, hour(used)]));

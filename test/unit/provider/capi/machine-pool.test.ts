@@ -5,15 +5,13 @@ import { nodeGroupLabel, type Pool } from "../../../../provider/capi/objects.js"
 
 const pool = (spec: Pool["spec"] = {}): Pool => ({ apiVersion: "", kind: "", metadata: { name: "web" }, spec });
 const group: EksGroup = {
-  ...{
-    nodegroupName: "web",
-    nodegroupArn: "",
-    status: "ACTIVE",
-    version: "1.36",
-    releaseVersion: "1.36.3",
-    subnets: [],
-    instanceTypes: [],
-  },
+  nodegroupName: "web",
+  nodegroupArn: "",
+  status: "ACTIVE",
+  version: "1.36",
+  releaseVersion: "1.36.3",
+  subnets: [],
+  instanceTypes: [],
   scalingConfig: { minSize: 2, maxSize: 5, desiredSize: 3 },
   labels: { [nodeGroupLabel]: "web", a: "1" },
   taints: [{ key: "k", effect: "NO_SCHEDULE" }],

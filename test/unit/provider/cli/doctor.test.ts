@@ -16,7 +16,8 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 async function run(flags: FlagValues) {
-  const [out, said]: [string[], string[]] = [[], []];
+  const out: string[] = [];
+  const said: string[] = [];
   const io = {
     out: (text: string) => void out.push(text),
     say: (line: string) => void said.push(line),

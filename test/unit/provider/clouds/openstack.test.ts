@@ -79,7 +79,8 @@ describe("an object on OpenStack", () => {
 });
 
 describe("a machine on OpenStack", () => {
-  const [machine, group] = ["openstack_compute_instance_v2", "openstack_compute_servergroup_v2"];
+  const machine = "openstack_compute_instance_v2";
+  const group = "openstack_compute_servergroup_v2";
   const wanted = { name: "demo-web-a-0", scheduler_hints: [{ group: "g" }] };
   const objects = {
     [`${group} g`]: { id: "g", members: ["old", "new", "other"] },

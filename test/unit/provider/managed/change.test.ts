@@ -15,7 +15,13 @@ const change = (action: Action, name: string, { needed = [], needs = [], createF
   const prior: Instance = { type, schema_version: 0, attributes: {}, private: {}, dependencies: needed };
   const resource: VendorResource = { type, name, args: {} };
   return {
-    ...{ name, type, action, planned: {}, destroyPrivate: {}, createFirst: createFirst ?? false, deposed: deposed ?? false },
+    name,
+    type,
+    action,
+    planned: {},
+    destroyPrivate: {},
+    createFirst: createFirst ?? false,
+    deposed: deposed ?? false,
     resource: action === "delete" ? null : resource,
     prior: action === "create" ? null : prior,
     dependencies: action === "delete" ? needed : needs,
@@ -86,8 +92,13 @@ const rows: readonly (readonly [string, readonly Change[], readonly string[]])[]
       change("update", "q", { needed: ["b", "x"], needs: ["x"] }),
     ],
     [
-      ...["apply p < apply y", "apply q < apply x", "apply x < destroy x", "apply y < destroy y"],
-      ...["destroy a < apply p", "destroy x < destroy a", "destroy y < destroy b"],
+      "apply p < apply y",
+      "apply q < apply x",
+      "apply x < destroy x",
+      "apply y < destroy y",
+      "destroy a < apply p",
+      "destroy x < destroy a",
+      "destroy y < destroy b",
     ],
   ],
 ];

@@ -10,7 +10,10 @@ import { checkpointWriter } from "../../../../provider/managed/state/checkpoint-
 import { walk } from "../../../../provider/managed/walk.js";
 
 const instance = (id: string, dependencies: readonly string[] = []): Instance => ({
-  ...{ type: "thing", schema_version: 0, private: {}, dependencies },
+  type: "thing",
+  schema_version: 0,
+  private: {},
+  dependencies,
   attributes: { id, user_data: "x".repeat(200) },
 });
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, n) => n);

@@ -75,7 +75,11 @@ export const machine = (over: Partial<VendorResource> = {}, args = {}): VendorRe
 
 export const turn = (writer: InventoryWriter, resources: readonly VendorResource[], vendor = plugin()): Promise<Reconciled> =>
   reconcile({
-    ...{ resources, writer, signal: new AbortController().signal, log: quiet, tracksCluster: () => true },
+    resources,
+    writer,
+    signal: new AbortController().signal,
+    log: quiet,
+    tracksCluster: () => true,
     vendorsOf: () => () => vendor,
     outside: () => undefined,
     clock: testClock(),

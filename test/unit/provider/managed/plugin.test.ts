@@ -100,7 +100,8 @@ describe("a plugin behind the port", () => {
     await forecast(same);
     expect(asked.splice(0)).toEqual(["toy_net from what is there", "toy_machine from what is there"]);
     const other = input({ net: "other" });
-    const [now, later] = [await planAll(other), await forecast(other)];
+    const now = await planAll(other);
+    const later = await forecast(other);
     expect(now.changes.map(({ action }) => action)).toEqual(["replace", "no-op"]);
     expect(later.changes).toEqual(now.changes);
     expect(asked.sort()).toEqual(["toy_machine anew", "toy_machine from what is there", "toy_net from what is there"]);

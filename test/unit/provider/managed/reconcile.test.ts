@@ -25,7 +25,11 @@ const resources = (things: Readonly<Record<string, Thing>>): readonly VendorReso
 const signal = new AbortController().signal;
 const run = (cloud: FakeVendor, writer: InventoryWriter, wanted: readonly VendorResource[], tracksCluster = true): Promise<Reconciled> =>
   reconcile({
-    ...{ resources: wanted, writer, signal, log: () => undefined, tracksCluster: () => tracksCluster },
+    resources: wanted,
+    writer,
+    signal,
+    log: () => undefined,
+    tracksCluster: () => tracksCluster,
     vendorsOf: () => () => cloud,
     outside: () => undefined,
     clock: testClock(),
@@ -50,7 +54,8 @@ describe("reconcile", () => {
     const cloud = fakeVendor();
     const apply: FakeVendor["apply"] = (ask) =>
       cloud.apply(ask.planned?.name === "machine" ? { ...ask, planned: { ...ask.planned, fixed: "forgotten" } } : ask);
-    const [writer, wanted] = [new InventoryWriter({}), resources({ machine: {}, member: { needs: ["machine"] } })];
+    const writer = new InventoryWriter({});
+    const wanted = resources({ machine: {}, member: { needs: ["machine"] } });
     const { diagnostics } = await run({ ...cloud, apply }, writer, wanted, false);
     expect(cloud.calls).toEqual(["create machine", "create member"]);
     expect(diagnostics).toMatchObject([
@@ -176,13 +181,11 @@ describe("reconcile", () => {
     stop.abort();
     const cloud = fakeVendor();
     const ended = await reconcile({
-      ...{
-        resources: resources({ machine: {} }),
-        writer: new InventoryWriter({}),
-        signal: stop.signal,
-        log: () => undefined,
-        tracksCluster: () => true,
-      },
+      resources: resources({ machine: {} }),
+      writer: new InventoryWriter({}),
+      signal: stop.signal,
+      log: () => undefined,
+      tracksCluster: () => true,
       vendorsOf: () => () => cloud,
       outside: () => undefined,
       clock: testClock(),
@@ -203,7 +206,12 @@ describe("a blocked rolling update", () => {
     };
     const clock = testClock();
     const result = await reconcile({
-      ...{ resources: resources({ machine: {} }), writer, signal, clock, log: () => undefined, tracksCluster: () => true },
+      resources: resources({ machine: {} }),
+      writer,
+      signal,
+      clock,
+      log: () => undefined,
+      tracksCluster: () => true,
       vendorsOf: () => () => ({ ...cloud, plan, equal: () => true }),
       outside: () => undefined,
     });

@@ -5,7 +5,10 @@ import { createAuthorities } from "../../../../provider/pki/create.js";
 
 const { cert, key } = createAuthorities("demo", 24, 0).ca;
 const stored = {
-  ...{ name: "demo", version: "1.36.3", iaas: { local: {} }, mirror: { images: "https://mirror.example.com", ca: cert + key } },
+  name: "demo",
+  version: "1.36.3",
+  iaas: { local: {} },
+  mirror: { images: "https://mirror.example.com", ca: cert + key },
   upgrade_policy: { maintenance_window: { hour: 1, duration_hours: 2, timezone: "BST" } },
   control_plane: { user_data_parts: { a: { content_type: "text/cloud-config", content: "#cloud-config\na: [" } } },
 };

@@ -8,9 +8,16 @@ import { type ObjectValue, unknown } from "../../../../provider/terraform/framew
 import type { Found } from "../../../../provider/terraform/shim/instance-types.js";
 import { VendorProblem } from "../../../../provider/terraform/shim/vendor.js";
 
-const [disk, net, group, machine] = ["toy_disk", "toy_net", "toy_group", "toy_machine"];
+const disk = "toy_disk";
+const net = "toy_net";
+const group = "toy_group";
+const machine = "toy_machine";
 const instance = (type: string, attributes: ObjectValue): Instance => ({
-  ...{ type, schema_version: 0, attributes, private: {}, dependencies: [] },
+  type,
+  schema_version: 0,
+  attributes,
+  private: {},
+  dependencies: [],
 });
 const inventory: Inventory = {
   "cp/a/disk": { current: instance(disk, { id: "d-1", name: "demo-a" }), deposed: [] },
@@ -80,8 +87,16 @@ describe("the search next to existing objects", () => {
 
 describe("the search for planned creates", () => {
   const change = (name: string, type: string, planned: ObjectValue, action: Action = "create"): Change => ({
-    ...{ name, type, action, planned, resource: null, prior: null, deposed: false, createFirst: false },
-    ...{ destroyPrivate: null, dependencies: [] },
+    name,
+    type,
+    action,
+    planned,
+    resource: null,
+    prior: null,
+    deposed: false,
+    createFirst: false,
+    destroyPrivate: null,
+    dependencies: [],
   });
   const sweep = async (...changes: readonly Change[]) => words(await findNameConflicts({ ...base, changes }));
 

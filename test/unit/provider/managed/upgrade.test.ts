@@ -7,7 +7,10 @@ import { fakeVendor } from "../../../support/fake-vendor.js";
 
 /** As an older version of its vendor's provider left it: what is `id` today was `number` then. */
 const old = (number: string): Instance => ({
-  ...{ type: "thing", schema_version: 0, private: {}, dependencies: [] },
+  type: "thing",
+  schema_version: 0,
+  private: {},
+  dependencies: [],
   attributes: { number, name: "machine", value: "v", fixed: "f", needs: [] },
 });
 
@@ -23,7 +26,10 @@ function cloudOf(...ids: readonly string[]) {
 
 const turn = (cloud: ReturnType<typeof cloudOf>, inventory: Inventory, resources: readonly VendorResource[]): Promise<Reconciled> =>
   reconcile({
-    ...{ resources, writer: new InventoryWriter(inventory), log: () => undefined, tracksCluster: () => true },
+    resources,
+    writer: new InventoryWriter(inventory),
+    log: () => undefined,
+    tracksCluster: () => true,
     signal: new AbortController().signal,
     vendorsOf: () => () => cloud,
     outside: () => undefined,

@@ -5,7 +5,8 @@ const tick = (): Promise<void> => new Promise((done) => setImmediate(done));
 
 describe("a walk", () => {
   it("has no more steps under way than it may, and all of those that it may", async () => {
-    let [now, most] = [0, 0];
+    let now = 0;
+    let most = 0;
     const steps = Array.from({ length: 40 }, (_, n) => ({
       id: String(n),
       after: [],

@@ -12,14 +12,18 @@ interface World {
 }
 
 const heldBy = (holderIdentity: string, version: number): KubeObject => ({
-  ...{ apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: "m", resourceVersion: String(version) } },
+  apiVersion: "coordination.k8s.io/v1",
+  kind: "Lease",
+  metadata: { name: "m", resourceVersion: String(version) },
   // By its own time it expired long ago, which a candidate must not trust.
   spec: { holderIdentity, renewTime: "1960-01-01T00:00:00.000000Z" },
 });
 
 /** Runs one candidate for two minutes. `step` changes the world before each of its reads. Returns its terms in seconds. */
 async function terms(world: World, step: (second: number) => void = () => undefined): Promise<readonly (readonly number[])[]> {
-  const [clock, stop, found] = [testClock(0), new AbortController(), [] as number[][]];
+  const clock = testClock(0);
+  const stop = new AbortController();
+  const found = [] as number[][];
   const write = async (lease: KubeObject) => {
     world.lease = { ...lease, metadata: { ...lease.metadata, resourceVersion: `own-${clock.now()}` } };
     return ok(lease);

@@ -4,8 +4,10 @@ import { testClock } from "../../../support/clock.js";
 
 /** Runs the passes in order. Returns when each began, and what was reported. */
 async function run(passes: readonly ((changed: () => void) => readonly string[])[]) {
-  const [clock, stop] = [testClock(0), new AbortController()];
-  const [began, reported] = [[] as number[], [] as (readonly string[])[]];
+  const clock = testClock(0);
+  const stop = new AbortController();
+  const began = [] as number[];
+  const reported = [] as (readonly string[])[];
   let changed = (): void => undefined;
   const watch = (_: string, notify: () => void, signal: AbortSignal) => {
     changed = notify;

@@ -13,7 +13,8 @@ const published = "registry.k8s.io/kube-proxy:v1.36.3";
 
 async function setUp(more: Partial<ExtraImageOptions> = {}) {
   const source = await upstream();
-  const [root, folder] = [await scratch(), await scratch()];
+  const root = await scratch();
+  const folder = await scratch();
   const options: ExtraImageOptions = { source: "auto", root, folder, upstreamBase: source.url, log: () => {}, signal: never(), ...more };
   return { source, folder, options };
 }

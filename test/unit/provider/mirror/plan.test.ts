@@ -12,7 +12,8 @@ describe("itemsOf", () => {
 
   it("gives another recipe when anything that is built differs", () => {
     const recipes = (v: string): ReadonlyMap<string, string> => new Map(itemsOf(version(v), "amd64").map((i) => [i.name, i.recipe]));
-    const [a, b] = [recipes("1.36.3"), recipes("1.37.2")];
+    const a = recipes("1.36.3");
+    const b = recipes("1.37.2");
     const shared = [...a].filter(([name]) => b.has(name));
     expect(shared.length).toBeGreaterThan(5);
     for (const [name, recipe] of shared) expect(b.get(name)).toBe(recipe);
@@ -24,7 +25,14 @@ it("buildsOf asks for each module once, with all its binaries", () => {
   const modules = builds.map((b) => b.build.module);
   expect(new Set(modules).size).toBe(modules.length);
   expect(builds.find((b) => b.build.module === "k8s.io/kubernetes")?.wanted).toEqual([
-    ...["kubeadm", "kubelet", "kubectl", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "agnhost"],
+    "kubeadm",
+    "kubelet",
+    "kubectl",
+    "kube-apiserver",
+    "kube-controller-manager",
+    "kube-scheduler",
+    "kube-proxy",
+    "agnhost",
   ]);
 });
 

@@ -54,7 +54,8 @@ describe("a source build of kube-router", () => {
 });
 
 it("verify warns of a substitute, which is no fault", async () => {
-  const [folder, reference] = [await scratch(), imageNames(version()).kubeRouter];
+  const folder = await scratch();
+  const reference = imageNames(version()).kubeRouter;
   const { digest } = await writeImage(folder, reference, "amd64", [], {});
   await recordImage(folder, reference, "amd64", { digest, source: "gomod", recipe: "r", builtFrom: "v2.1.0" });
   expect(await verifyMirror({ folder, signal: never() })).toMatchObject({

@@ -57,7 +57,8 @@ it("serves an image that another tool added to every registry", async () => {
 });
 
 it("keeps the kube-router of an earlier release's folder when it is refilled, and fetches only the new one", async () => {
-  const [earlier, root] = [{ ...version(), kubeRouter: "2.1.0" }, await scratch()];
+  const earlier = { ...version(), kubeRouter: "2.1.0" };
+  const root = await scratch();
   const options = { source: "upstream", arch: "amd64", root, thorough: true, log: () => {}, signal: never() } as const;
   const { folder } = await buildMirror({ ...options, versions: [earlier], upstreamBase: (await upstream(earlier)).url });
   await toEarlierLayout(folder);

@@ -33,8 +33,15 @@ async function setup(faults: readonly UpstreamFault[] = []) {
   const notes: string[] = [];
   const beforeBuild = vi.fn(() => Promise.reject(new Error("a source build began")));
   const options: BuildOptions = {
-    ...{ versions: [version()], source: "auto", arch: "amd64", root, upstreamBase: upstream.url, retryMs: 1 },
-    ...{ beforeBuild, log: ({ note }) => note && notes.push(note), signal: never() },
+    versions: [version()],
+    source: "auto",
+    arch: "amd64",
+    root,
+    upstreamBase: upstream.url,
+    retryMs: 1,
+    beforeBuild,
+    log: ({ note }) => note && notes.push(note),
+    signal: never(),
   };
   return { upstream, mirrorFolder, options, notes, beforeBuild, folder: join(root, "mirror") };
 }

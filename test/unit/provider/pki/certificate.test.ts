@@ -36,7 +36,8 @@ describe("CAs", () => {
   });
 
   it("can expire after 2049, where the date has another form", () => {
-    const [start, end] = [new Date("2049-12-31T23:59:59Z"), new Date("2126-01-01T00:00:00Z")];
+    const start = new Date("2049-12-31T23:59:59Z");
+    const end = new Date("2126-01-01T00:00:00Z");
     const x509 = new X509Certificate(issueCertificate({ subject: { commonName: "x" }, notBefore: start, notAfter: end }).cert);
     expect([new Date(x509.validFrom), new Date(x509.validTo)]).toEqual([start, end]);
   });
@@ -95,14 +96,18 @@ describe("openssl", () => {
   afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
   it("verifies the chain under its strictest rules", () => {
-    const [ca, leaf] = [file("ca.pem", pki.clientCa.cert), file("leaf.pem", client.cert)];
+    const ca = file("ca.pem", pki.clientCa.cert);
+    const leaf = file("leaf.pem", client.cert);
     expect(openssl("verify", "-x509_strict", "-purpose", "sslclient", "-CAfile", ca, leaf)).toMatch(/OK/);
   });
 
   it("reads the keys, which omit the public key, and signs with them", () => {
-    const [ca, key] = [file("ca.pem", pki.ca.cert), file("ca.key", pki.ca.key)];
+    const ca = file("ca.pem", pki.ca.cert);
+    const key = file("ca.key", pki.ca.key);
     expect(openssl("pkey", "-in", key, "-pubout")).toBe(openssl("x509", "-in", ca, "-noout", "-pubkey"));
-    const [own, request, made] = [join(dir, "own.key"), join(dir, "own.csr"), join(dir, "own.pem")];
+    const own = join(dir, "own.key");
+    const request = join(dir, "own.csr");
+    const made = join(dir, "own.pem");
     openssl(
       "req",
       "-new",

@@ -44,7 +44,8 @@ function believed(chain: string, roots: string): boolean {
 
 describe("new CAs", () => {
   it.each(authorityNames)("%s has a name and a key of its own, and belongs to its certificate", (name) => {
-    const [before, fresh] = [new X509Certificate(old[name].cert), new X509Certificate(next.fresh[name].cert)];
+    const before = new X509Certificate(old[name].cert);
+    const fresh = new X509Certificate(next.fresh[name].cert);
     expect(fresh.subject).toBe(`${before.subject} 1`);
     expect(fresh.checkPrivateKey(createPrivateKey(next.fresh[name].key))).toBe(true);
     expect(next.fresh[name].key).not.toBe(old[name].key);

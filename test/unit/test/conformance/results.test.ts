@@ -41,7 +41,10 @@ describe("summing reports", () => {
 
   it("counts all tests, and names failures, retries and the selected tests that did not run", () => {
     const results = sumResults([
-      ...[spec("a", "passed"), spec("b", "failed", "flake"), spec("c", "failed", "timed out\n  after 5m"), spec("other", "passed")],
+      spec("a", "passed"),
+      spec("b", "failed", "flake"),
+      spec("c", "failed", "timed out\n  after 5m"),
+      spec("other", "passed"),
       spec("b", "passed"),
     ]);
     expect(formatSummary(names("a", "b", "c", "d", "e"), names("b", "d"), results).split("\n")).toEqual([

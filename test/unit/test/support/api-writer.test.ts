@@ -50,7 +50,8 @@ describe("the writer", () => {
   it("finds that the API went back in time, once", async () => {
     const api = new OneObject();
     const said = await during(api, async (writer) => {
-      const [old, then] = [api.held, writer.confirmed()];
+      const old = api.held;
+      const then = writer.confirmed();
       await until(writer, then + 5);
       api.held = old;
       await until(writer, then + 15);

@@ -32,7 +32,8 @@ it("removes nothing when tests are only listed", async () => {
 });
 
 it("leaves clusters alone beside which only long tests without an engine run", async () => {
-  const [chaos, life] = ["test/acceptance/chaos/managed.long.test.ts", "test/e2e/managed.long.test.ts"];
+  const chaos = "test/acceptance/chaos/managed.long.test.ts";
+  const life = "test/e2e/managed.long.test.ts";
   await run("run", "long", chaos);
   expect(engine.removeOwned).not.toHaveBeenCalled();
   await run("run", "long", chaos, life);

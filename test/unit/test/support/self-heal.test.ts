@@ -15,10 +15,8 @@ describe("repairs, read from the agents' journals", () => {
   });
 
   it("are at once when one begins before the other ends", () => {
-    const [early, late] = [
-      journal("b", [29, "Healing: etcd was stopped"], [40, "Healed: etcd works again"]),
-      journal("b", [31, "Healing: etcd was stopped"], [40, "Healed: etcd works again"]),
-    ];
+    const early = journal("b", [29, "Healing: etcd was stopped"], [40, "Healed: etcd works again"]);
+    const late = journal("b", [31, "Healing: etcd was stopped"], [40, "Healed: etcd works again"]);
     expect(atOnce([...a, ...early])).toHaveLength(1);
     expect(atOnce([...a, ...late])).toEqual([]);
   });

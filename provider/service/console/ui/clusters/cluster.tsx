@@ -63,7 +63,8 @@ export function ClusterPage({ at, tab }: { readonly at: At; readonly tab: string
   const stream = useStream(at);
   const loaded = useApi("GET /projects/{project}/clusters/{cluster}", at, { every: 30_000, after: stream.changes });
   const may = useMay("change-clusters", at.project);
-  const [{ data: cluster }, above] = [loaded, [["Clusters", clustersPath(at.project)]] as const];
+  const { data: cluster } = loaded;
+  const above = [["Clusters", clustersPath(at.project)]] as const;
   if (stream.deleted || loaded.error?.status === 404)
     return (
       <Page title={at.cluster} above={above}>

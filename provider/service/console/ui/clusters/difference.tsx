@@ -5,8 +5,12 @@ import { Monthly } from "./list.js";
 import type { Preview } from "./types.js";
 
 export const quotaLabels: Readonly<Record<Preview["quota"][number]["name"], string>> = {
-  ...{ clusters: "Clusters", machines: "Machines", cpus: "CPUs" },
-  ...{ memory_gib: "Memory, GiB", disk_gib: "Disks, GiB", addresses: "Addresses" },
+  clusters: "Clusters",
+  machines: "Machines",
+  cpus: "CPUs",
+  memory_gib: "Memory, GiB",
+  disk_gib: "Disks, GiB",
+  addresses: "Addresses",
 };
 
 function Price({ before, after }: Preview["cost"]) {

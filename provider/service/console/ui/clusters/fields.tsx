@@ -189,7 +189,8 @@ interface FieldsProps {
 function OneField({ field, base, edits, exists, problems = [], onChange }: Omit<FieldsProps, "fields"> & { readonly field: Field }) {
   const id = useId();
   const { path, label, description, change } = field;
-  const [before, edited] = [valueAt(base, path), valueAt(edits, path)];
+  const before = valueAt(base, path);
+  const edited = valueAt(edits, path);
   const set = (value: unknown): void => {
     const same = exists && JSON.stringify(value) === JSON.stringify(before ?? null);
     onChange(withValue(edits, path, same || (value === "" && field.options) ? undefined : value));

@@ -24,10 +24,13 @@ interface ListProps {
 function PartList({ noun, existing, edits, fieldsOf, first, defaults, onChange }: ListProps) {
   const names = [...new Set([...existing.map(({ name }) => name), ...Object.keys(edits)])];
   return names.map((name) => {
-    const [old, own] = [existing.find((one) => one.name === name), valueAt(edits, [name]) as Data | null | undefined];
+    const old = existing.find((one) => one.name === name);
+    const own = valueAt(edits, [name]) as Data | null | undefined;
     const without = Object.fromEntries(Object.entries(edits).filter(([other]) => other !== name));
     const shared = {
-      ...{ base: old?.spec ?? defaults, edits: own ?? {}, exists: old !== undefined },
+      base: old?.spec ?? defaults,
+      edits: own ?? {},
+      exists: old !== undefined,
       onChange: (next: Data) => onChange(old && Object.keys(next).length === 0 ? without : { ...edits, [name]: next }),
     };
     const fields = fieldsOf(name);
@@ -80,7 +83,8 @@ export function newGroup({ node_group: fields }: Choices): Data {
 
 export function GroupsForm({ choices, cluster, draft, onChange }: Props) {
   const [name, setName] = useState("");
-  const [existing, edits] = [cluster?.node_groups ?? [], draft.node_groups ?? {}];
+  const existing = cluster?.node_groups ?? [];
+  const edits = draft.node_groups ?? {};
   const set = (next: Edits): void => onChange({ ...draft, node_groups: next });
   const taken = [...existing.map((one) => one.name), ...Object.keys(edits)];
   const add = (): void => {
@@ -122,7 +126,8 @@ export function GroupsForm({ choices, cluster, draft, onChange }: Props) {
 
 export function AddonsForm({ choices, cluster, draft, onChange }: Props) {
   const [picked, pick] = useState("");
-  const [existing, edits] = [cluster?.addons ?? [], draft.addons ?? {}];
+  const existing = cluster?.addons ?? [];
+  const edits = draft.addons ?? {};
   const set = (next: Edits): void => onChange({ ...draft, addons: next });
   const others = choices.addons.filter(({ name }) => !Object.hasOwn(edits, name) && !existing.some((one) => one.name === name));
   const next = others.find(({ name }) => name === picked) ?? others[0];

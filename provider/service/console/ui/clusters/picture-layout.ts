@@ -23,7 +23,13 @@ export interface Layout {
   readonly wires: readonly string[];
 }
 
-const [pad, gap, tileHeight, diskHeight, square, leastTile, mostTile] = [12, 8, 46, 24, 26, 80, 190];
+const pad = 12;
+const gap = 8;
+const tileHeight = 46;
+const diskHeight = 24;
+const square = 26;
+const leastTile = 80;
+const mostTile = 190;
 
 /** Tiles side by side where they fit, and small squares where there are many. Returns the height that they take. */
 function fill(
@@ -51,7 +57,9 @@ export function layOut({ zones, blocks }: Blocks, available: number): Layout {
   const columns = Math.max(1, zones.length);
   const width = Math.max(available, 2 * pad + columns * (leastTile + 3 * gap) - gap, 300);
   const column = (width - 2 * pad + gap) / columns - gap;
-  const [tiles, frames, labels]: [Tile[], Layout["frames"][number][], Layout["labels"][number][]] = [[], [], []];
+  const tiles: Tile[] = [];
+  const frames: Layout["frames"][number][] = [];
+  const labels: Layout["labels"][number][] = [];
   const ofKind = (kind: Block["kind"]): readonly Block[] => blocks.filter((block) => block.kind === kind);
   const diskOf = ({ id }: Block): Block | undefined =>
     blocks.find((block) => block.kind === "disk" && block.id === id.replace(/machine$/, "disk"));

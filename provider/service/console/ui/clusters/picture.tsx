@@ -6,8 +6,14 @@ import { layOut, type Tile } from "./picture-layout.js";
 import type { Block, Blocks } from "./types.js";
 
 const looks: Readonly<Record<Block["state"] | NonNullable<Block["action"]>, readonly [Tone, string]>> = {
-  ...{ ready: ["good", "Ready"], "not-ready": ["bad", "Not ready"], present: ["present", "Exists"], absent: ["idle", "Not created"] },
-  ...{ create: ["create", "Create"], update: ["update", "Change in place"], replace: ["replace", "Replace"], delete: ["delete", "Delete"] },
+  ready: ["good", "Ready"],
+  "not-ready": ["bad", "Not ready"],
+  present: ["present", "Exists"],
+  absent: ["idle", "Not created"],
+  create: ["create", "Create"],
+  update: ["update", "Change in place"],
+  replace: ["replace", "Replace"],
+  delete: ["delete", "Delete"],
 };
 const lookOf = ({ action, state }: Block) => looks[action ?? state];
 
@@ -27,7 +33,8 @@ const fitted = (text: string, pixels: number): string =>
   text.length * 6.2 > pixels ? `${text.slice(0, Math.floor(pixels / 6.2) - 1)}…` : text;
 
 function TileFace({ block, width, height }: Tile) {
-  const [title, room] = [titleOf(block), width - 30];
+  const title = titleOf(block);
+  const room = width - 30;
   return (
     <>
       <rect width={width} height={height} rx={6} />

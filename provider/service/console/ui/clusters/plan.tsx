@@ -63,7 +63,9 @@ function Verdict({ plan: { status, waiting, errors, changes, picture } }: { read
 
 function Review({ project, plan }: { readonly project: string; readonly plan: Plan }) {
   const { id, draft, status, digest } = plan;
-  const [action, may, at] = [useAction(), useMay("change-clusters", project), { project, cluster: draft.name }];
+  const action = useAction();
+  const may = useMay("change-clusters", project);
+  const at = { project, cluster: draft.name };
   const stale = action.error?.body.code === "stale-plan" || status === "expired" || status === "failed";
   const apply = async (): Promise<void> => {
     await call("POST /projects/{project}/plans/{plan}/apply", { project, plan: id, body: { digest: digest ?? "" } });

@@ -24,7 +24,8 @@ export interface Stream {
 export function useStream({ project, cluster }: At): Stream {
   const [stream, setStream] = useState<Stream>({ lines: [], changes: 0, deleted: false });
   useEffect(() => {
-    let [source, timer]: [EventSource | undefined, ReturnType<typeof setTimeout> | undefined] = [undefined, undefined];
+    let source: EventSource | undefined;
+    let timer: ReturnType<typeof setTimeout> | undefined;
     const open = (): void => {
       const own = new EventSource(urlOf("GET /projects/{project}/clusters/{cluster}/events", { project, cluster }));
       source = own;
@@ -66,7 +67,8 @@ const tones: Readonly<Record<string, Tone>> = { succeeded: "good", failed: "bad"
 
 export function Progress({ at, stream: { lines, changes }, busy }: { readonly at: At; readonly stream: Stream; readonly busy: boolean }) {
   const waiting = useApi("GET /projects/{project}/clusters/{cluster}/waiting", at, { every: busy && 2_000, after: changes });
-  const [log, following] = [useRef<HTMLDivElement>(null), useRef(true)];
+  const log = useRef<HTMLDivElement>(null);
+  const following = useRef(true);
   useLayoutEffect(() => {
     if (following.current) log.current?.scrollTo(0, log.current.scrollHeight);
   });

@@ -19,8 +19,10 @@ interface Props {
 }
 
 function Open({ label, title, submit = label, style, children, act, done, closed }: Props & { readonly closed: () => void }) {
-  const [dialog, succeeded] = [useRef<HTMLDialogElement>(null), useRef(false)];
-  const [action, id] = [useAction(), useId()];
+  const dialog = useRef<HTMLDialogElement>(null);
+  const succeeded = useRef(false);
+  const action = useAction();
+  const id = useId();
   const [result, setResult] = useState<ComponentChildren>(null);
   useLayoutEffect(() => dialog.current?.showModal(), [dialog]);
   const close = (): void => dialog.current?.close();

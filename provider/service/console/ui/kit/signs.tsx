@@ -31,10 +31,24 @@ export const Badge = ({ tone, children }: { readonly tone: Tone; readonly childr
 );
 
 const tones: Readonly<Record<string, Tone>> = {
-  ...{ active: "good", successful: "good", accepted: "good", finished: "good", updated: "good", closed: "good" },
-  ...{ creating: "busy", updating: "busy", deleting: "busy", inprogress: "busy", running: "busy" },
-  ...{ degraded: "warn", paused: "warn", halted: "bad" },
-  ...{ create: "create", update: "update", replace: "replace", delete: "delete" },
+  active: "good",
+  successful: "good",
+  accepted: "good",
+  finished: "good",
+  updated: "good",
+  closed: "good",
+  creating: "busy",
+  updating: "busy",
+  deleting: "busy",
+  inprogress: "busy",
+  running: "busy",
+  degraded: "warn",
+  paused: "warn",
+  halted: "bad",
+  create: "create",
+  update: "update",
+  replace: "replace",
+  delete: "delete",
 };
 
 export const toneOf = (status: string): Tone => tones[status.toLowerCase()] ?? (/failed$/i.test(status) ? "bad" : "idle");

@@ -24,7 +24,8 @@ function draw(target: HTMLElement, series: readonly Series[], currency: string):
   const bars = UPlot.paths.bars?.({ size: [0.72, 40] });
   return new UPlot(
     {
-      ...{ width: target.clientWidth, height: 240 },
+      width: target.clientWidth,
+      height: 240,
       cursor: { points: { show: false }, y: false, drag: { x: false, y: false } },
       scales: { x: { time: false, range: [0.4, days.length + 0.6] }, y: { range: (_plot, _least, most) => [0, most * 1.08 || 1] } },
       axes: [
@@ -42,7 +43,11 @@ function draw(target: HTMLElement, series: readonly Series[], currency: string):
         { label: "Day", value: (_plot, day) => day ?? "all" },
         ...stacked.map(
           ({ name, costs, n }): UPlot.Series => ({
-            ...{ label: name, fill: colour(`series-${n}`), stroke: colour("surface"), width: 1, points: { show: false } },
+            label: name,
+            fill: colour(`series-${n}`),
+            stroke: colour("surface"),
+            width: 1,
+            points: { show: false },
             ...(bars ? { paths: bars } : {}),
             value: (_plot, _top, _series, at) => money(at === null ? costs.reduce((a, b) => a + b, 0) : (costs[at] ?? 0), currency),
           }),
@@ -64,10 +69,8 @@ export function CostPlot({ series, currency }: { readonly series: readonly Serie
       plot.destroy();
       plot = draw(target, series, currency);
     };
-    const [scheme, observer] = [
-      matchMedia("(prefers-color-scheme: dark)"),
-      new ResizeObserver(() => plot.setSize({ width: target.clientWidth, height: 240 })),
-    ];
+    const scheme = matchMedia("(prefers-color-scheme: dark)");
+    const observer = new ResizeObserver(() => plot.setSize({ width: target.clientWidth, height: 240 }));
     scheme.addEventListener("change", recolour);
     observer.observe(target);
     return () => {

@@ -23,7 +23,8 @@ export function KeysPage({ project }: { readonly project: string }) {
   const keys = useApi("GET /projects/{project}/keys", may ? { project } : null);
   const reload = (): void => [accounts, keys].forEach((one) => void one.reload());
   const add = async (value: (name: string) => string): Promise<undefined> => {
-    const [name, role] = [value("name"), value("role") as (typeof roles)[number]];
+    const name = value("name");
+    const role = value("role") as (typeof roles)[number];
     // The route would change the role of an existing account.
     if (accounts.data?.items.some((one) => one.name === name)) throw new Error(`The service account ${name} already exists.`);
     await call("PUT /projects/{project}/service-accounts/{name}", { project, name, body: { role } });

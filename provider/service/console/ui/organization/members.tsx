@@ -14,8 +14,10 @@ const declared = <span class="muted">Set by the operator</span>;
 
 export function MembersPage() {
   const may = useMay("change-organization");
-  const [organization, members] = [useApi("GET /organization", {}), useApi("GET /organization/members", {})];
-  const [bindings, issuers] = [useApi("GET /organization/bindings", {}), useApi("GET /organization/issuers", {})];
+  const organization = useApi("GET /organization", {});
+  const members = useApi("GET /organization/members", {});
+  const bindings = useApi("GET /organization/bindings", {});
+  const issuers = useApi("GET /organization/issuers", {});
   const reload = (): void => [members, bindings, issuers].forEach((one) => void one.reload());
   const remover = (label: string, name: string, effect: string, remove: () => Promise<unknown>) =>
     may && (

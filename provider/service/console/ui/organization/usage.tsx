@@ -18,7 +18,8 @@ function seriesOf({ month, items }: Usage, nameOf: (item: Item) => string): read
   const days = new Date(Date.UTC(Number(month.slice(0, 4)), Number(month.slice(5)), 0)).getUTCDate();
   const byName = new Map<string, number[]>();
   for (const item of items) {
-    const [costs, at] = [byName.get(nameOf(item)) ?? Array<number>(days).fill(0), Number(item.day.slice(8)) - 1];
+    const costs = byName.get(nameOf(item)) ?? Array<number>(days).fill(0);
+    const at = Number(item.day.slice(8)) - 1;
     costs[at] = (costs[at] ?? 0) + Number(item.cost);
     byName.set(nameOf(item), costs);
   }

@@ -48,12 +48,15 @@ describe.each(modes)("on %s with egress %s", (cloud, egress) => {
     const groups = args(resource)[argument];
     return { address, groups: groups ? refsIn(groups) : null };
   };
-  const [cp, otherCp] = [end("10.98.0.11", "cp/a/address", "security_groups"), end("10.98.16.12", "cp/b/address", "security_groups")];
+  const cp = end("10.98.0.11", "cp/a/address", "security_groups");
+  const otherCp = end("10.98.16.12", "cp/b/address", "security_groups");
   const worker = end("10.98.0.100", `group/web/${zonesOf[cloud][0]}/0/machine`, "vpc_security_group_ids");
   const otherWorker = { ...worker, address: "10.98.0.101" };
   const balancer = end("10.98.0.10", "endpoint/balancer", "security_groups");
   const podOn = (node: End, n: number): End => ({ ...node, address: `172.20.${n}.2`, pod: true });
-  const [pod, otherPod, podOnCp] = [podOn(worker, 1), podOn(otherWorker, 2), podOn(cp, 0)];
+  const pod = podOn(worker, 1);
+  const otherPod = podOn(otherWorker, 2);
+  const podOnCp = podOn(cp, 0);
   const internet: End = { address: "198.51.100.7", groups: null };
 
   const needed: readonly Flow[] = [

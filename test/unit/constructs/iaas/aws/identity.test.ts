@@ -13,7 +13,8 @@ it.each([
   ["aws", "eu-central-1"],
   ["k2", "ru-msk"],
 ] as const)("on %s, new machines get the key pair and running ones ignore it", (cloud, region) => {
-  const [without, withKey] = [ec2(cloud), ec2(cloud, { iaas: { [cloud]: { region, key_name: "ops" } } })];
+  const without = ec2(cloud);
+  const withKey = ec2(cloud, { iaas: { [cloud]: { region, key_name: "ops" } } });
   expect(withKey.of("aws_instance")).toHaveLength(7);
   for (const name of withKey.of("aws_instance")) {
     expect(withKey.args(name).key_name).toBe("ops");

@@ -34,7 +34,8 @@ it("accepts ordinary spellings, and leaves a chart's version and the values as t
     resolve_conflicts_on_update: "preserve",
   };
   expect(parsed({ app }).spec?.addons.app).toMatchObject({
-    ...{ configuration_values: "  a: 1\n", resolve_conflicts_on_update: "PRESERVE" },
+    configuration_values: "  a: 1\n",
+    resolve_conflicts_on_update: "PRESERVE",
     chart: { version: "v1.36.0", digest: digest.toLowerCase() },
   });
 });

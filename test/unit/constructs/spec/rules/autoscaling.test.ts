@@ -19,7 +19,10 @@ it("accepts ordinary spellings", () => {
     version: "v1.36.1",
   };
   expect(parsed({ ...autoscaled, autoscaling: { enabled: "true" } }, { autoscaler }).spec?.autoscaler).toEqual({
-    ...{ expander: "most-pods", scale_down_unneeded_time: "90s", scale_down_utilization_threshold: 0.65, version: "1.36.1" },
+    expander: "most-pods",
+    scale_down_unneeded_time: "90s",
+    scale_down_utilization_threshold: 0.65,
+    version: "1.36.1",
   });
 });
 

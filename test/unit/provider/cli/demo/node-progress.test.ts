@@ -35,10 +35,13 @@ it("reports each node, survives a failed poll, and polls once more after the wor
   ]);
   expect(await withNodeProgress(progress, () => polled.then(() => 7))).toBe(7);
   expect(lines).toEqual([
-    ...["a: installing Kubernetes", "b: Ready"],
+    "a: installing Kubernetes",
+    "b: Ready",
     "cannot read the state of the nodes: engine is busy",
-    ...["a: joined, not Ready yet", "b: deleted"],
-    ...["a: Ready", "b: deleted"],
+    "a: joined, not Ready yet",
+    "b: deleted",
+    "a: Ready",
+    "b: deleted",
   ]);
   expect(progress.nodes.close).toHaveBeenCalledOnce();
 });

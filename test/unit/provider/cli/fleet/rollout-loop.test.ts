@@ -58,7 +58,8 @@ it("does not resume past a cluster that an earlier run broke, or before its soak
 it("reports a failure that it tolerated with exit code 1", async () => {
   const update = async (): Promise<UpdateResult> => ({ kind: "failed", reason: "quota" });
   expect(await rollout(() => ({ b: { update } }), { policy: { ...defaultRolloutPolicy, maxFailures: 1 } })).toMatchObject({
-    ...{ code: 1, started: "a,b,c" },
+    code: 1,
+    started: "a,b,c",
     result: { result: "done", problems: [{ stack: "b", reason: "quota" }] },
   });
 });

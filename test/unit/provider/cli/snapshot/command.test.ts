@@ -31,7 +31,8 @@ interface Ran {
   readonly said: string;
 }
 async function run(words: string, env: Readonly<Record<string, string>> = keys): Promise<Ran> {
-  const [out, said]: [string[], string[]] = [[], []];
+  const out: string[] = [];
+  const said: string[] = [];
   const io = {
     out: (text: string) => void out.push(text),
     say: (line: string) => void said.push(line),

@@ -13,7 +13,8 @@ const folder = mkdtempSync(join(tmpdir(), "honest-restore-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function run(flags: Readonly<Record<string, string>>, env: Io["env"] = {}): Promise<{ out: string; said: string }> {
-  let [out, said] = ["", ""];
+  let out = "";
+  let said = "";
   const io: Io = {
     out: (text) => {
       out += text;

@@ -4,7 +4,8 @@ import { testClock } from "../../../../support/clock.js";
 import { report } from "../../cluster/status/fixture.js";
 
 it("waits five seconds between refreshes, and exits with the last verdict", async () => {
-  const [clock, stop] = [testClock(), new AbortController()];
+  const clock = testClock();
+  const stop = new AbortController();
   const verdicts: string[] = [];
   const out = (line: string): void => {
     if (verdicts.push(JSON.parse(line).verdict) === 3) stop.abort();

@@ -10,7 +10,8 @@ const frame = (stream: 1 | 2, text: string): Buffer => {
 };
 
 it("splits by stream and joins what belongs together, also inside a character", () => {
-  const [a, b] = [Buffer.from("ä").subarray(0, 1), Buffer.from("ä").subarray(1)];
+  const a = Buffer.from("ä").subarray(0, 1);
+  const b = Buffer.from("ä").subarray(1);
   const raw = (part: Buffer): Buffer => Buffer.concat([Buffer.from([1, 0, 0, 0, 0, 0, 0, part.length]), part]);
   expect(splitFrames(Buffer.concat([frame(1, "one "), frame(2, "bad"), frame(1, "two "), raw(a), raw(b)]))).toEqual({
     stdout: "one two ä",

@@ -36,7 +36,8 @@ afterAll(async () => {
 });
 
 it("does not buffer a download for a slow reader", async () => {
-  let [received, mostAhead] = [0, 0];
+  let received = 0;
+  let mostAhead = 0;
   const slow = new Writable({
     write(chunk: Buffer, _encoding, done) {
       received += chunk.length;

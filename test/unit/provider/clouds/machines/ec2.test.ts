@@ -73,9 +73,13 @@ it("launches from the template with the node's role, and names nothing that IAM 
   must(await create({ spot: true, extraDisks: [{ name: "data", sizeGib: 50, type: "io2" }] }));
   const [launch = {}] = sent("RunInstances");
   expect(launch).toMatchObject({
-    ...{ "LaunchTemplate.LaunchTemplateId": "lt-1", "InstanceMarketOptions.MarketType": "spot", UserData: someMachine.userData },
-    ...{ "BlockDeviceMapping.1.DeviceName": "/dev/sda", "BlockDeviceMapping.1.Ebs.VolumeSize": "20" },
-    ...{ "BlockDeviceMapping.2.DeviceName": "/dev/sdg", "BlockDeviceMapping.2.Ebs.VolumeType": "io2" },
+    "LaunchTemplate.LaunchTemplateId": "lt-1",
+    "InstanceMarketOptions.MarketType": "spot",
+    UserData: someMachine.userData,
+    "BlockDeviceMapping.1.DeviceName": "/dev/sda",
+    "BlockDeviceMapping.1.Ebs.VolumeSize": "20",
+    "BlockDeviceMapping.2.DeviceName": "/dev/sdg",
+    "BlockDeviceMapping.2.Ebs.VolumeType": "io2",
   });
   expect(Object.keys(launch).filter((key) => /^(Subnet|SecurityGroup|NetworkInterface|KeyName|Iam)/.test(key))).toEqual([]);
   expect(
@@ -167,7 +171,8 @@ it("counts the GPUs of an ARM type", async () => {
 
 describe("credentials", () => {
   it("are renewed before they expire, and outlast a metadata service that throttles", async () => {
-    let [now, throttles] = [0, false];
+    let now = 0;
+    let throttles = false;
     const metadata = await kept(fakeInstanceMetadata(() => (throttles ? null : now + 3_600_000)));
     const keys = awsCredentials("manager", { env: { AWS_EC2_METADATA_SERVICE_ENDPOINT: metadata.url }, now: () => now });
     const at = async (time: number): Promise<string> => {

@@ -9,7 +9,9 @@ import { someMachine } from "../../../../support/machines/machine.js";
 import { openWorld } from "../../../../support/open-world.js";
 
 openWorld("sockets");
-let [api, rig, manager] = [] as unknown as [FakeHetzner, Rig, MachineCloud];
+let api: FakeHetzner;
+let rig: Rig;
+let manager: MachineCloud;
 let now = 0;
 
 beforeEach(async () => {

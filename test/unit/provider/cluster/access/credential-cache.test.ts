@@ -12,7 +12,10 @@ import {
   storeCredential,
 } from "../../../../../provider/cluster/access/credential-cache.js";
 
-let [home, folder, state, file] = ["", "", "", ""];
+let home = "";
+let folder = "";
+let state = "";
+let file = "";
 let env: Record<string, string> = {};
 const key = cacheKey(["demo"], {});
 const entry = (over: Partial<CacheEntry> = {}): CacheEntry => ({
@@ -28,7 +31,8 @@ const read = (at = 150): string | undefined => readCredential(env, key, () => at
 beforeEach(() => {
   home = fs.mkdtempSync(join(tmpdir(), "honest-credentials-"));
   env = { HOME: home };
-  [folder, state] = [join(home, ".kube/cache/honest-paas"), join(home, "terraform.tfstate")];
+  folder = join(home, ".kube/cache/honest-paas");
+  state = join(home, "terraform.tfstate");
   file = join(folder, key);
   fs.writeFileSync(state, "old");
   expect(storeCredential(env, key, entry())).toBe("stored");

@@ -23,7 +23,8 @@ const read = (path = file): string => decodeText(fs.readFileSync(path)).text;
 const edit = (from: string, to: string): void => fs.writeFileSync(file, read().replace(from, to));
 
 function expectRefusal(cause: RegExp, options: MergeOptions = {}, kubeconfig = file): void {
-  const [before, names] = [fs.readFileSync(file), fs.readdirSync(dir)];
+  const before = fs.readFileSync(file);
+  const names = fs.readdirSync(dir);
   expect(() => mergeInto(kubeconfig, options)).toThrow(cause);
   expect(() => mergeInto(kubeconfig, options)).toThrow(`Cannot merge into ${file}: `);
   expect(fs.readFileSync(file)).toEqual(before);

@@ -6,10 +6,25 @@ const pod = (status: object) => ({ apiVersion: "v1", kind: "Pod", metadata: { na
 
 /** A hosted cluster whose load balancer has no healthy backend. */
 const down = (pods: HostedEvidence["pods"]): Evidence => ({
-  ...{ cluster: "demo", endpoint: "https://127.0.0.1:1", now: 0, reach: { kind: "cut", words: "reset" } },
+  cluster: "demo",
+  endpoint: "https://127.0.0.1:1",
+  now: 0,
+  reach: { kind: "cut", words: "reset" },
   refused: { kind: "unreachable", message: "reset" },
-  ...{ nodes: [], etcd: {}, pods: [], events: [], budgets: [], workloads: null, memberships: [], controlPlanes: [], workers: [] },
-  ...{ cni: "kube-router", mirrors: [], authorities: {}, machines: [], balancer: "runs" },
+  nodes: [],
+  etcd: {},
+  pods: [],
+  events: [],
+  budgets: [],
+  workloads: null,
+  memberships: [],
+  controlPlanes: [],
+  workers: [],
+  cni: "kube-router",
+  mirrors: [],
+  authorities: {},
+  machines: [],
+  balancer: "runs",
   hosted: [{ shard: "one", namespace: "hcp-one-demo", members: ["demo-one-a"], moving: false, pods, reports: [] }],
 });
 

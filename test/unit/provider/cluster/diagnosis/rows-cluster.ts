@@ -8,7 +8,8 @@ const certificates = (items: object, problem: string | null = null) => ({
 });
 
 const deadlineExpired = (end: number, clock: number) => ({
-  ...{ stage: "etcd birth", ok: false },
+  stage: "etcd birth",
+  ok: false,
   reason: `every etcd disk is empty, and this machine may not found a cluster: its ticket ended at ${iso(end)}; the clock says ${iso(clock)}`,
 });
 

@@ -110,7 +110,8 @@ describe("etcd", () => {
 
   it("believes one that is back when another has heard it", () => {
     const all = (b: boolean) => members(["a", true], ["b", b], ["c", true]);
-    const [a, b] = [cp("a", 9, all(false)), cp("b", 2, all(true))];
+    const a = cp("a", 9, all(false));
+    const b = cp("b", 2, all(true));
     expect(read([a, b]).etcd.b).toBe("disputed");
     expect(read([a, b, cp("c", 5, all(true))]).etcd.b).toBe("answers");
   });

@@ -18,7 +18,11 @@ const node = (free: Partial<Amounts> = {}, running = 0, zone = "a"): NodeRoom =>
 });
 const shard = (over: Partial<ShardRoom> = {}, settings: Partial<ShardSettings> = {}): ShardRoom => ({
   settings: { name: "one", state: "open", capacity: 500, versions: [], kit_version: "1.0.0", ...settings } as ShardSettings,
-  ...{ clusters: 0, nodes: [node(), node(), node()], unscheduled: members(0), freePorts: 2768, ...over },
+  clusters: 0,
+  nodes: [node(), node(), node()],
+  unscheduled: members(0),
+  freePorts: 2768,
+  ...over,
 });
 const request = { size: "small", replicas: 3, zones: [], version: "1.36.3", kitVersion: "1.0.0" } as const;
 

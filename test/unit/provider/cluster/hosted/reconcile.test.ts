@@ -14,7 +14,9 @@ import { controlPlaneInputOf, withDefaults } from "../../../../support/hosted/co
 
 function management() {
   const objects = new Map<string, KubeObject>();
-  const [log, unready, clock] = [[] as string[], new Set<string>(), testClock()];
+  const log = [] as string[];
+  const unready = new Set<string>();
+  const clock = testClock();
   const all = (kind: string) => [...objects.values()].filter((object) => object.kind === kind);
   const put = (object: KubeObject) => objects.set(`${object.kind}/${object.metadata.name}`, object);
   const settings = () => JSON.parse(atob(String(record(objects.get("Secret/settings")?.data)["settings.json"])));
@@ -30,7 +32,8 @@ function management() {
   const routes: string[] = [];
   let asked: unknown = null;
   const reports = (): KubeObject => {
-    const [at, names] = [new Date(clock.now()).toISOString(), Object.keys(settings().members)];
+    const at = new Date(clock.now()).toISOString();
+    const names = Object.keys(settings().members);
     const notes = { etcd: { at, members: names.map((name) => ({ name })) }, snapshots: { asked } };
     const annotations = Object.fromEntries(Object.entries(notes).map(([name, note]) => [`honest-paas.dev/${name}`, JSON.stringify(note)]));
     const data = Object.fromEntries(names.map((name) => [name, JSON.stringify({ at, ready: true, annotations })]));
@@ -61,10 +64,14 @@ function management() {
         routes.push(
           `${spec.publishNotReadyAddresses ? "all" : "ready"} of ${Object.values(spec.selector)[0] ?? "any"} with ${all("StatefulSet").length}`,
         );
-      if (data?._snapshot) [asked] = [{ at: JSON.parse(data._snapshot).at, name: "taken" }, log.push("snapshot")];
+      if (data?._snapshot) {
+        asked = { at: JSON.parse(data._snapshot).at, name: "taken" };
+        log.push("snapshot");
+      }
       return ok({});
     },
-    ...{ delete: remove("delete"), post: remove("evict") },
+    delete: remove("delete"),
+    post: remove("evict"),
   } as unknown as KubeClient;
 
   async function apply(over: ObjectValue) {

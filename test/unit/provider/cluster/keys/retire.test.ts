@@ -23,7 +23,9 @@ function cluster(nodes: readonly object[], secrets: Readonly<Record<string, stri
   const patched: string[] = [];
   const items = Object.entries(secrets).map(([name, token]) => ({ metadata: { name, namespace: "a" }, data: { token: btoa(token) } }));
   const client = {
-    ...{ now: () => now, list: async () => ok(nodes), get: async () => ok(undefined) },
+    now: () => now,
+    list: async () => ok(nodes),
+    get: async () => ok(undefined),
     raw: async () => ok(JSON.stringify({ items, metadata: {} })),
     async patch({ name }: ObjectKey) {
       patched.push(name);
@@ -48,7 +50,8 @@ it("skips a Secret that was deleted, and names one that cannot be rewritten", as
 });
 
 it("keeps the old service account key for its time, and while a Secret holds one of its tokens", async () => {
-  const [old, fresh] = [newKeyPair(), newKeyPair()];
+  const old = newKeyPair();
+  const fresh = newKeyPair();
   const token = ({ privateKey: key }: typeof old) =>
     `a.b.${sign("sha256", Buffer.from("a.b"), { key, dsaEncoding: "ieee-p1363" }).toString("base64url")}`;
   const publicKey = fresh.publicKey.export({ type: "spki", format: "pem" }).toString();

@@ -46,7 +46,8 @@ const run = fc.tuple(fc.oneof({ arbitrary: fc.tuple(node), weight: 8 }, fc.array
 const pools = fc
   .array(run, { minLength: 1, maxLength: 5 })
   .map((runs) => runs.flatMap(([machine, count]): Machine[] => Array.from({ length: count }, () => machine)));
-const [epochs, batches] = [fc.integer({ min: 0, max: 3 }), fc.integer({ min: 1, max: 6 })];
+const epochs = fc.integer({ min: 0, max: 3 });
+const batches = fc.integer({ min: 1, max: 6 });
 const seeded = { seed: 15, numRuns: 150 };
 const answers = (inputs: readonly UpdateInput[]) => inputs.map((input) => [decideUpdate(input), poolWait(input)]);
 
@@ -54,7 +55,8 @@ describe("a pool summary", () => {
   it("gives the same decisions and warnings for the spec that it was read with, also if the group is resized", () => {
     fc.assert(
       fc.property(pools, epochs, batches, fc.integer({ min: -2, max: 2 }), (pool, epoch, atOnce, more) => {
-        const [facts, size] = [factsOf(pool), Math.max(1, pool.length + more)];
+        const facts = factsOf(pool);
+        const size = Math.max(1, pool.length + more);
         const short = summarized(facts, pool.length, epoch, epoch);
         expect(answers(inputsOf(short, size, epoch, atOnce))).toEqual(answers(inputsOf(facts, size, epoch, atOnce)));
       }),

@@ -4,12 +4,29 @@ import type { ShardSettings } from "../../../../../provider/cluster/shard/settin
 import { type Claim, freeSlot } from "../../../../../provider/cluster/shard/slots.js";
 
 const settings: ShardSettings = {
-  ...{ name: "one", kit_version: "1.2.0", state: "open", capacity: 2, versions: ["1.36"] },
-  ...{ storage_class: null, node_selector: {}, egress_cidrs: [], cidr: "10.97.0.0/24", api_port: 6443 },
+  name: "one",
+  kit_version: "1.2.0",
+  state: "open",
+  capacity: 2,
+  versions: ["1.36"],
+  storage_class: null,
+  node_selector: {},
+  egress_cidrs: [],
+  cidr: "10.97.0.0/24",
+  api_port: 6443,
 };
 const claim = (cluster: string, slot: number): Claim => ({
-  ...{ shard: "one", slot, cluster, uid: `uid-${cluster}`, namespace: `hcp-one-${cluster}`, account: cluster },
-  ...{ size: "small", replicas: 1, version: "1.35.4", moving: false, portSet: 0 },
+  shard: "one",
+  slot,
+  cluster,
+  uid: `uid-${cluster}`,
+  namespace: `hcp-one-${cluster}`,
+  account: cluster,
+  size: "small",
+  replicas: 1,
+  version: "1.35.4",
+  moving: false,
+  portSet: 0,
 });
 const applicant: Applicant = { cluster: "new", uid: "uid-new", version: "1.36.3", kitVersion: "1.2.0" };
 

@@ -6,8 +6,11 @@ import { kubeNode } from "../../../../support/kube-node.js";
 
 const node = (name: string, report: string) => kubeNode(name, { annotations: { "honest-paas.dev/api-server": report } });
 const report = {
-  ...{ since: "2026-12-01T10:00:00Z", encryption: { number: 2, state: "promote" }, oidc: { issuers: ["corp"] } },
-  ...{ audit: { level: "metadata", uploaded_at: "2026-12-01T11:00:00Z" }, problems: ["OIDC issuer partner is unreachable: timed out"] },
+  since: "2026-12-01T10:00:00Z",
+  encryption: { number: 2, state: "promote" },
+  oidc: { issuers: ["corp"] },
+  audit: { level: "metadata", uploaded_at: "2026-12-01T11:00:00Z" },
+  problems: ["OIDC issuer partner is unreachable: timed out"],
 };
 const nodes = [node("a", JSON.stringify(report)), node("damaged", "{"), kubeNode("plain")];
 

@@ -37,7 +37,9 @@ it("finds one cluster among several, in modules too, and skips what is on its wa
     ],
   };
   expect(clusterState(state, "demo")).toEqual({
-    ...{ cost: null, issuer: null, releaseChannel: null },
+    cost: null,
+    issuer: null,
+    releaseChannel: null,
     version: "1.36.3",
     uid: "u",
     machines: ["a", "b"].map((name) => ({ name, pool: "cp", role: "control-plane", release: "r1", wanted: "r2", pending: true })),
@@ -49,7 +51,9 @@ it("finds one cluster among several, in modules too, and skips what is on its wa
 
 it("knows nothing of an empty state", () => {
   expect(clusterState({ resources: [] }, "demo")).toEqual({
-    ...{ cost: null, issuer: null, releaseChannel: null },
+    cost: null,
+    issuer: null,
+    releaseChannel: null,
     version: null,
     uid: null,
     machines: [],

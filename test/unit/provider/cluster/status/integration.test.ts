@@ -10,7 +10,9 @@ import { kubeNode } from "../../../../support/kube-node.js";
 import { evidence } from "../diagnosis/evidence.js";
 
 const object = (kind: string, name: string, metadata: object, more: object = {}): KubeObject => ({
-  ...{ apiVersion: "v1", kind, metadata: { name, namespace: "apps", ...metadata } },
+  apiVersion: "v1",
+  kind,
+  metadata: { name, namespace: "apps", ...metadata },
   ...more,
 });
 const pending = { status: { phase: "Pending" } };

@@ -9,7 +9,8 @@ it("migrates issuers, key rotations and the audit log, and writes no key of its 
   const settings = {
     access_config: { oidc: [issuer], role_bindings: [{ group: "corp:dev", cluster_role: "view" }] },
     encryption_config: { rotation: { number: 3, state: "promote" } },
-    ...{ enabled_cluster_log_types: ["audit"], audit: { target: { s3 } } },
+    enabled_cluster_log_types: ["audit"],
+    audit: { target: { s3 } },
   };
   const { state, stack } = applied(programOf("local", settings));
   const found = fromConstructs(state, stack, undefined, "cdk.tf.json");

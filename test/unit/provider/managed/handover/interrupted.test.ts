@@ -11,7 +11,9 @@ let folder = "";
 const owner = { cluster: "prod", iaas: { local: {} }, group: null };
 const checkpointDir = (): string => checkpointFolder(owner, folder, {});
 const stored = (serial: number): StoredInventory => ({
-  ...{ serial, lineage: "one", account: null },
+  serial,
+  lineage: "one",
+  account: null,
   objects: { net: { current: { type: "thing", schema_version: 0, attributes: { id: "n1" }, private: {}, dependencies: [] }, deposed: [] } },
 });
 const left = () => interruptedApplies([{ owner, attributes: { inventory: inventoryText(stored(2)) } }], folder, {});

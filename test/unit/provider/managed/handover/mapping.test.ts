@@ -16,7 +16,12 @@ import { applied, type HandedOver, programOf } from "../../../../support/handed-
 const where = "cdk.tf.json";
 const bundleOf = ({ state, stack }: HandedOver): Bundle => ({ kit: "0.1.0", made: "", ...fromConstructs(state, stack, undefined, where) });
 const target = (stack: HandedOver["stack"], state: StateFile | null = null): Target => ({
-  ...{ stack, where, state, registry: "registry.terraform.io", terraformVersion: "1.11.4", lineage: "new" },
+  stack,
+  where,
+  state,
+  registry: "registry.terraform.io",
+  terraformVersion: "1.11.4",
+  lineage: "new",
 });
 const placed = ({ resources }: Pick<StateFile, "resources">) =>
   new Map(resources.map((one) => [addressOf(one), one.instances[0]] as const));
@@ -25,13 +30,20 @@ const placed = ({ resources }: Pick<StateFile, "resources">) =>
 function managedState(bundle: Bundle): StateFile {
   const { cluster, groups } = partsOf(bundle);
   const one = (type: string, name: string, attributes: object): StateResource => ({
-    ...{ mode: "managed", type, name, provider: 'provider["registry.terraform.io/honest-paas/honest"]' },
+    mode: "managed",
+    type,
+    name,
+    provider: 'provider["registry.terraform.io/honest-paas/honest"]',
     instances: [{ schema_version: 0, attributes: { pending: [], status: "ACTIVE", ...attributes } }],
   });
   const inventory = (of: { readonly resources: Parameters<typeof inventoryFor>[0] }) =>
     JSON.stringify({ serial: 3, objects: inventoryFor(of.resources, bundle.objects) });
   return {
-    ...{ version: 4, terraform_version: "1.11.4", serial: 2, lineage: "managed", outputs: {} },
+    version: 4,
+    terraform_version: "1.11.4",
+    serial: 2,
+    lineage: "managed",
+    outputs: {},
     resources: [
       one("honest_cluster", "this", { ...bundle.input, inventory: inventory(cluster) }),
       ...Object.entries(groups).map(([name, of]) =>
@@ -67,7 +79,8 @@ describe.each(managedClouds as readonly CloudName[])("a cluster on %s", (cloud) 
     const { state, differences } = toState({ kit: "0.1.0", made: "", ...managed }, target(old.stack));
     expect(differences.filter((line) => !line.startsWith("output "))).toEqual([]);
     expect(state).toMatchObject({ serial: 1, lineage: "new" });
-    const [before, after] = [placed(old.state), placed(state)];
+    const before = placed(old.state);
+    const after = placed(state);
     expect([...after.keys()].sort()).toEqual([...before.keys()].sort());
     for (const [address, instance] of before) {
       const { workers: _, ...attributes } = instance?.attributes ?? {};

@@ -8,7 +8,8 @@ const folder = mkdtempSync(join(tmpdir(), "hp-passphrase-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 const file = join(folder, "passphrase");
 writeFileSync(file, "the first line of it\nnot this\n");
-const [text, path] = ["HONEST_PAAS_BUNDLE_PASSPHRASE", "HONEST_PAAS_BUNDLE_PASSPHRASE_FILE"];
+const text = "HONEST_PAAS_BUNDLE_PASSPHRASE";
+const path = "HONEST_PAAS_BUNDLE_PASSPHRASE_FILE";
 
 it("comes from the environment or from the first line of a file", () => {
   expect(passphraseFrom({ [text]: "sixteen letters and more" })).toBe("sixteen letters and more");

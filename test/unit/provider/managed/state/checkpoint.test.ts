@@ -15,7 +15,9 @@ import {
 describe("checkpoints", () => {
   let folder = "";
   const stored = (serial: number, lineage: string | null = "ours", id = "n1"): StoredInventory => ({
-    ...{ serial, lineage, account: null },
+    serial,
+    lineage,
+    account: null,
     objects: { net: { current: { type: "thing", schema_version: 0, attributes: { id }, private: {}, dependencies: [] }, deposed: [] } },
   });
   const stateOf = (state: StoredInventory) => ({ inventory: inventoryText(state) });

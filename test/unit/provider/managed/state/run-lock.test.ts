@@ -64,7 +64,8 @@ describe.skipIf(!hasProc)("a cluster's apply lock", () => {
   });
 
   it("waits for a provider whose Terraform was killed, in an apply and in a plan", async () => {
-    const [applying, planning] = [releasingClock(), releasingClock()];
+    const applying = releasingClock();
+    const planning = releasingClock();
     held({ ...living, parent: gone });
     await waitForOrphanedProvider(folder, planning);
     held({ ...living, parent: gone });

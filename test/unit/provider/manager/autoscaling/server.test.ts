@@ -186,7 +186,11 @@ it("describes a Node of an empty group by the least of its instance types", asyn
   expect(await client.call("GetAvailableGPUTypes")).toEqual({ gpuTypes: { nvidia: {} } });
   expect(spec.taints).toEqual([{ key: "nvidia.com/gpu", value: "present", effect: "NoSchedule" }]);
   expect(Object.fromEntries(Object.entries(status.allocatable).map(([name, { string }]) => [name, string]))).toEqual({
-    ...{ cpu: "3910m", memory: "13036Mi", "ephemeral-storage": "17408Mi", pods: "50", "nvidia.com/gpu": "6" },
+    cpu: "3910m",
+    memory: "13036Mi",
+    "ephemeral-storage": "17408Mi",
+    pods: "50",
+    "nvidia.com/gpu": "6",
   });
 });
 

@@ -3,19 +3,28 @@ import type { KubeObject } from "../../../../../provider/kube/object.js";
 import { backendsOf, balancerName, requestFor } from "../../../../../provider/manager/local/service.js";
 
 const service = (spec: object, metadata: object = {}): KubeObject => ({
-  ...{ apiVersion: "v1", kind: "Service", metadata: { name: "web", namespace: "default", uid: "0123abcd-0000", ...metadata } },
+  apiVersion: "v1",
+  kind: "Service",
+  metadata: { name: "web", namespace: "default", uid: "0123abcd-0000", ...metadata },
   spec: { type: "LoadBalancer", ports: [{ port: 80, nodePort: 30_080 }], ...spec },
 });
 
 it("uses the nodes that Kubernetes' service controller would, except those that are still starting", () => {
   const label = "node.kubernetes.io/exclude-from-external-load-balancers";
   const node = (n: number, ready: string, labels = {}, taints: readonly { key: string }[] = []) => ({
-    ...{ apiVersion: "v1", kind: "Node", metadata: { name: `n${n}`, labels }, spec: { taints } },
+    apiVersion: "v1",
+    kind: "Node",
+    metadata: { name: `n${n}`, labels },
+    spec: { taints },
     status: { addresses: [{ type: "InternalIP", address: `192.0.2.${n}` }], conditions: [{ type: "Ready", status: ready }] },
   });
   const nodes = [
-    ...[node(1, "True"), node(2, "Unknown"), node(3, "True", { [label]: "false" })],
-    ...[node(4, "False"), node(5, "True", { [label]: "" }), node(6, "True", {}, [{ key: "ToBeDeletedByClusterAutoscaler" }])],
+    node(1, "True"),
+    node(2, "Unknown"),
+    node(3, "True", { [label]: "false" }),
+    node(4, "False"),
+    node(5, "True", { [label]: "" }),
+    node(6, "True", {}, [{ key: "ToBeDeletedByClusterAutoscaler" }]),
   ];
   expect(backendsOf(nodes)).toEqual(["192.0.2.1", "192.0.2.2", "192.0.2.3"]);
 });

@@ -5,8 +5,17 @@ import { absentAt, accrue, firstRecord, type Observation, type Sample } from "..
 
 const start = Date.parse("2026-11-30T23:58:00Z");
 const seen = (at: number, sample?: Sample): Observation => ({
-  ...{ shard: "one", uid: "u", cluster: "shop", account: "acme", replicas: 3, free: false, pods: ["pod"], diskMib: 1, at },
-  ...{ samples: sample ? { "pod/etcd": sample } : {}, complete: sample !== undefined },
+  shard: "one",
+  uid: "u",
+  cluster: "shop",
+  account: "acme",
+  replicas: 3,
+  free: false,
+  pods: ["pod"],
+  diskMib: 1,
+  at,
+  samples: sample ? { "pod/etcd": sample } : {},
+  complete: sample !== undefined,
 });
 const sample = (started: number, read: number, cpu_milliseconds: number): Sample => ({
   started,
@@ -22,7 +31,9 @@ it("never counts more CPU time than was used, nor more than an hour in an hour, 
   const history = fc.array(fc.tuple(event, fc.constantFrom(1, 30, 30, 5000), fc.nat(9000)), { maxLength: 30 });
   fc.assert(
     fc.property(history, (events) => {
-      let [now, used, truth] = [start, 0, sample(start - 1000, start, 500)];
+      let now = start;
+      let used = 0;
+      let truth = sample(start - 1000, start, 500);
       const earlier = [truth];
       let record = firstRecord(seen(now, truth));
       for (const [what, seconds, cpu] of events) {

@@ -7,7 +7,11 @@ const read = (addon_name: string, kubernetes_version: string) =>
 
 it("lists an entry in any ordinary spelling", async () => {
   expect((await read("Metrics-Server", "v1.36")).state).toEqual({
-    ...{ addon_name: "Metrics-Server", kubernetes_version: "v1.36", version: "0.8.1", versions: ["0.8.1"], namespace: "kube-system" },
+    addon_name: "Metrics-Server",
+    kubernetes_version: "v1.36",
+    version: "0.8.1",
+    versions: ["0.8.1"],
+    namespace: "kube-system",
     images: ["registry.k8s.io/metrics-server/metrics-server:v0.8.1"],
   });
 });

@@ -12,8 +12,11 @@ import { testContext } from "../../../../support/context.js";
 import { FakeStorageApi } from "../../../../support/fake-storage-api.js";
 
 const barrier = (cloud: string, more: ObjectValue = {}): ObjectValue => ({
-  ...{ cluster: "prod", complete: true, access: { endpoint: "https://127.0.0.1:1", ca_bundle: "", client_ca_cert: "", client_ca_key: "" } },
-  ...{ cloud_integration: { cloud }, ...more },
+  cluster: "prod",
+  complete: true,
+  access: { endpoint: "https://127.0.0.1:1", ca_bundle: "", client_ca_cert: "", client_ca_key: "" },
+  cloud_integration: { cloud },
+  ...more,
 });
 
 function contextWith(client: KubeClient): Context {

@@ -223,8 +223,16 @@ it("an update whose plan could not know the disk makes the document of the plan 
 describe("the first plan after a bootstrap or a restore that no refresh has seen yet, its API unreachable and an etcd disk lost", () => {
   const access = { endpoint: "https://127.0.0.1:9", ca_bundle: "x", client_ca_cert: "x", client_ca_key: "x" };
   const barrier = fillDefaults(honestBarrier.schema.attributes, {
-    ...{ cluster: "demo", version: "1.36.3", uid: "u", pod_ipv4_cidr: "10.244.0.0/16", service_ipv4_cidr: "10.96.0.0/16" },
-    ...{ endpoint_name: "api.demo", members: { [me]: "10.98.0.11" }, workers: {}, token_seed: "00", access },
+    cluster: "demo",
+    version: "1.36.3",
+    uid: "u",
+    pod_ipv4_cidr: "10.244.0.0/16",
+    service_ipv4_cidr: "10.96.0.0/16",
+    endpoint_name: "api.demo",
+    members: { [me]: "10.98.0.11" },
+    workers: {},
+    token_seed: "00",
+    access,
   });
   const errorsOf = async (handedOver: boolean, born: boolean) => {
     const context = testContext();

@@ -19,9 +19,12 @@ const keyring = (last: number, retired: number): string =>
 function config(number: number, state: "create" | "promote" | "retire", keys: Value, more: Partial<MachineSpec> = {}): ObjectValue {
   const wanted = spec({ name, api_server: { encryption: { number, state } }, ...more });
   return {
-    ...{ spec: wanted as unknown as ObjectValue, members: [name], roster: { [name]: revisionOf(wanted) } },
+    spec: wanted as unknown as ObjectValue,
+    members: [name],
+    roster: { [name]: revisionOf(wanted) },
     late: { endpoint_address: "10.98.0.10", address: "10.98.0.11", etcd_disk: "honest-disk-1", pki: pkiText, keyring: keys, members },
-    ...{ encoding: "plain", user_data_limit: 99_999 },
+    encoding: "plain",
+    user_data_limit: 99_999,
   };
 }
 
@@ -58,7 +61,8 @@ it("drops the old key only after an apply has rewritten the Secrets", async () =
 });
 
 it("refuses promote while the machine does not run create", async () => {
-  const [before, promote] = [await created(config(1, "create", keyring(1, 0))), config(1, "promote", keyring(1, 0))];
+  const before = await created(config(1, "create", keyring(1, 0)));
+  const promote = config(1, "promote", keyring(1, 0));
   expect((await plan(promote, before)).planned.release).not.toBe(before.release);
   expect((await plan(promote, before, "r-older")).said).toMatch(/^key-rotation-refused .*has not finished its rolling update/);
   expect((await plan(promote, { ...before, pending_count: 1 })).said).toMatch(/^key-rotation-refused/);

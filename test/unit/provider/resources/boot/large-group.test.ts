@@ -19,8 +19,13 @@ const specOf = (name: string, epoch = 0) => spec({ name, role: "worker", pool: "
 const config = (name: string, count: number, over: ObjectValue = {}): ObjectValue => ({
   spec: specOf(name) as unknown as ObjectValue,
   late: { endpoint_address: "10.98.0.10", pki: pkiText, members: {} },
-  ...{ born: true, members: ["demo-cp-a"], roster: compactRoster(namesOf(count)), max_surge: 2, repair_after_minutes: 30 },
-  ...{ encoding: "plain", user_data_limit: 65_535 },
+  born: true,
+  members: ["demo-cp-a"],
+  roster: compactRoster(namesOf(count)),
+  max_surge: 2,
+  repair_after_minutes: 30,
+  encoding: "plain",
+  user_data_limit: 65_535,
   access: { endpoint: "https://127.0.0.1:1", ca_bundle: "a", client_ca_cert: "b", client_ca_key: "c" },
   ...over,
 });

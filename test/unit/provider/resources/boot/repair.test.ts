@@ -120,7 +120,8 @@ describe("repair", () => {
 
 it("keeps a machine with a verbatim revision, and gives it the canonical one when it is repaired", async () => {
   const withScript = (content: string) => spec({ ...machine, user_data_parts: { a: { content_type: "text/x-shellscript", content } } });
-  const [crlf, lf] = [withScript("#!/bin/sh\r\n"), withScript("#!/bin/sh\n")];
+  const crlf = withScript("#!/bin/sh\r\n");
+  const lf = withScript("#!/bin/sh\n");
   const state = { ...(await create()), spec: crlf as unknown as ObjectValue, release: verbatimRevisionOf(crlf) };
   const wanted = config({ spec: lf as unknown as ObjectValue });
   const after = async (notReadySec: number | null) => (await plan(wanted, state, await read(state, seen(notReadySec)))).planned;

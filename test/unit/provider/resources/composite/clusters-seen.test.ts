@@ -8,11 +8,15 @@ import { testContext } from "../../../../support/context.js";
 const none = () => expect.fail("nothing is made at validate");
 const nothing = (resource: Resource): ObjectValue =>
   Object.fromEntries(Object.keys(resource.schema.attributes).map((name) => [name, null]));
-const [cluster, group] = [honestCluster(none), honestNodeGroup(none)];
+const cluster = honestCluster(none);
+const group = honestNodeGroup(none);
 
 const on = (iaas: ObjectValue, more: ObjectValue = {}): ObjectValue => ({
   ...nothing(cluster),
-  ...{ name: "prod", version: "1.36.3", iaas, ...more },
+  name: "prod",
+  version: "1.36.3",
+  iaas,
+  ...more,
 });
 const hetzner = on(
   { hcloud: { public_endpoint: "control_planes" } },
@@ -37,8 +41,13 @@ const openStack = on(
 );
 const wanted: ObjectValue = {
   ...nothing(group),
-  ...{ name: "web", cluster: unknown, instance_types: ["cpx42"], image: "7f2b8a52-3f0c-4b8e-9c63-1a7a5b5f4f12", zones: ["fsn1"] },
-  ...{ scaling_config: { desired_size: 1 }, extra_disks: { data: { size_gib: 10 } } },
+  name: "web",
+  cluster: unknown,
+  instance_types: ["cpx42"],
+  image: "7f2b8a52-3f0c-4b8e-9c63-1a7a5b5f4f12",
+  zones: ["fsn1"],
+  scaling_config: { desired_size: 1 },
+  extra_disks: { data: { size_gib: 10 } },
 };
 
 async function told(clusters: readonly ObjectValue[], of: ObjectValue = wanted): Promise<readonly string[]> {

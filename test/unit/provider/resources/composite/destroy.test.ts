@@ -13,7 +13,10 @@ import { fakeVendor } from "../../../../support/fake-vendor.js";
 
 const thing = (type: string, name: string, needs: readonly string[] = []): Inventory[string] => ({
   current: {
-    ...{ type, schema_version: 0, private: {}, dependencies: needs },
+    type,
+    schema_version: 0,
+    private: {},
+    dependencies: needs,
     attributes: { id: name, name, value: "v", fixed: "f", needs },
   },
   deposed: [],

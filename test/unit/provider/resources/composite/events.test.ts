@@ -15,7 +15,11 @@ import type { StandIn } from "../../../../support/stand-in-cluster.js";
 const { controlPlanes, groups } = blueprintOf({ node_groups: { web: { scaling_config: { desired_size: 1 } } } });
 const members = [...controlPlanes, ...groups.flatMap(({ workers }) => workers)];
 const instance = (type: string, attributes: ObjectValue): Instance => ({
-  ...{ type, schema_version: 0, attributes, private: {}, dependencies: [] },
+  type,
+  schema_version: 0,
+  attributes,
+  private: {},
+  dependencies: [],
 });
 const node = instance("honest_node", { node_name: "demo-web-a-0-0a1b2" });
 const inventory = new InventoryWriter({ "group/web/a/0/node": { current: node, deposed: [] } });
@@ -24,8 +28,16 @@ const step = (name: string, type: string, action: Action, kind: StepResult["kind
   kind,
   diagnostics: [],
   change: {
-    ...{ name, type, action, resource: null, prior, deposed: false, createFirst: false, planned: null },
-    ...{ destroyPrivate: null, dependencies: [] },
+    name,
+    type,
+    action,
+    resource: null,
+    prior,
+    deposed: false,
+    createFirst: false,
+    planned: null,
+    destroyPrivate: null,
+    dependencies: [],
   } satisfies Change,
 });
 const words = (step: StepResult) => {

@@ -14,7 +14,9 @@ describe("checkpoints that may belong to another cluster", () => {
   let cloud = fakeVendor();
   const folder = () => checkpointFolder({ cluster: "demo", iaas: { local: {} }, group: null });
   const stored = (serial: number, lineage: string | null): StoredInventory => ({
-    ...{ serial, lineage, account: null },
+    serial,
+    lineage,
+    account: null,
     objects: {
       net: { current: { type: "thing", schema_version: 0, attributes: { id: "n1" }, private: {}, dependencies: [] }, deposed: [] },
     },

@@ -31,7 +31,13 @@ describe("a managed resource", () => {
 
   const log = (): string => join(folder, "demo.log");
   const coming = (): ObjectValue => ({
-    ...{ name: "demo", blocks: unknown, steps: unknown, pending: unknown, status: unknown, versions: unknown, inventory: unknown },
+    name: "demo",
+    blocks: unknown,
+    steps: unknown,
+    pending: unknown,
+    status: unknown,
+    versions: unknown,
+    inventory: unknown,
     log: log(),
     endpoint: unknown,
   });

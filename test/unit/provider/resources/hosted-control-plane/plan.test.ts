@@ -72,7 +72,9 @@ describe("the plan", () => {
   });
 
   it("waits for the maintenance window, except for a repair or a restore", async () => {
-    const [prior, closed, change] = [await stateOf({ window }), { opens: "Monday" }, { window, size: "medium" }];
+    const prior = await stateOf({ window });
+    const closed = { opens: "Monday" };
+    const change = { window, size: "medium" };
     expect(await plan(prior, change, closed)).toMatchObject({
       planned: { revision: prior.revision, pending_count: 3 },
       codes: ["rollout-outside-window"],

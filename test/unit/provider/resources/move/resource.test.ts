@@ -26,7 +26,8 @@ beforeAll(async () => {
   await client.create({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
 });
 beforeEach(async () => {
-  [agents, states] = [{ connects: true, snapshotProblem: null, step: "done" }, []];
+  agents = { connects: true, snapshotProblem: null, step: "done" };
+  states = [];
   await withdrawFromNodes(client, {});
 });
 afterAll(async () => {
@@ -58,8 +59,13 @@ async function report(): Promise<void> {
 
 const config = (over: ObjectValue = {}): ObjectValue =>
   fillDefaults(honestMove.schema.attributes, {
-    ...{ cluster: "demo", version: "1.36.3", endpoint_name: "api.demo.honest.internal", endpoint_address: "10.98.0.10" },
-    ...{ access: { ...api.access }, timeouts: { create: "8s" }, from: { kind: "dedicated", addresses: { "demo-cp-a": "10.98.0.11" } } },
+    cluster: "demo",
+    version: "1.36.3",
+    endpoint_name: "api.demo.honest.internal",
+    endpoint_address: "10.98.0.10",
+    access: { ...api.access },
+    timeouts: { create: "8s" },
+    from: { kind: "dedicated", addresses: { "demo-cp-a": "10.98.0.11" } },
     to: { kind: "hosted", shard: "eu", replicas: 1, port_set: 0, access: { ...api.access } },
     ...over,
   });

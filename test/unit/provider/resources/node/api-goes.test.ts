@@ -33,8 +33,18 @@ async function destroy(role: string, marks: object, fault: Fault, tornDown = fal
   const once = <T>(key: string, make: () => T): T => (key.startsWith("cluster/client/") ? (client as T) : context.once(key, make));
   clusterRunState(context, access).tornDown = tornDown;
   const prior = {
-    ...{ cluster: "demo", name: "a", role, pool: "p", vm_id: "i-a", release: "r1", members: ["a", "b", "c"] },
-    ...{ token_seed: "00", membership: "member", gen: "g", timeouts: { delete: "2m" }, access },
+    cluster: "demo",
+    name: "a",
+    role,
+    pool: "p",
+    vm_id: "i-a",
+    release: "r1",
+    members: ["a", "b", "c"],
+    token_seed: "00",
+    membership: "member",
+    gen: "g",
+    timeouts: { delete: "2m" },
+    access,
   };
   const begun = clock.now();
   const { state, diagnostics = [] } = await deleteNode({ prior, private: { how: "leave", gen: "g", ...marks } }, { ...context, once });

@@ -15,8 +15,17 @@ const destroy = (marks: object) => {
   return deleteNode(
     {
       prior: {
-        ...{ cluster: "demo", name: "a", role: "control-plane", pool: "cp", vm_id: "i-a", release: "r1", members: ["a"] },
-        ...{ token_seed: "00", membership: "member", gen: "g", timeouts: { delete: "1s" } },
+        cluster: "demo",
+        name: "a",
+        role: "control-plane",
+        pool: "cp",
+        vm_id: "i-a",
+        release: "r1",
+        members: ["a"],
+        token_seed: "00",
+        membership: "member",
+        gen: "g",
+        timeouts: { delete: "1s" },
         access: { endpoint: "https://x", ca_bundle: "", client_ca_cert: "", client_ca_key: "" },
       },
       private: { how: "replace", gen: "g", complete: true, members: ["a"], ...marks },

@@ -26,8 +26,17 @@ const destroy = (context = testContext()) =>
   deleteNode(
     {
       prior: {
-        ...{ cluster: "demo", name: "a", role: "control-plane", pool: "cp", vm_id: "i-a", release: "r1", members: ["a"] },
-        ...{ token_seed: "00", membership: "member", gen: "g", access: { ...cluster.access } },
+        cluster: "demo",
+        name: "a",
+        role: "control-plane",
+        pool: "cp",
+        vm_id: "i-a",
+        release: "r1",
+        members: ["a"],
+        token_seed: "00",
+        membership: "member",
+        gen: "g",
+        access: { ...cluster.access },
       },
       private: { how: "replace", gen: "g", complete: true, version: "1.37.2", members: ["a"] },
     },

@@ -9,13 +9,14 @@ const verifier = (minutes = 0) => ({ region: "us-east-1", now: () => signedAt + 
 
 async function token(query = "Action=GetCallerIdentity&X-Amz-Expires=60", headers: object = { "x-k8s-aws-id": "prod" }, suffix = "") {
   const { url } = await new AwsV4Signer({
-    ...{
-      url: `https://sts.example.org/?Version=2011-06-15&${query}`,
-      headers: { ...headers },
-      signQuery: true,
-      datetime: "20260102T030405Z",
-    },
-    ...{ accessKeyId: key.id, secretAccessKey: key.secret, service: "sts", region: "us-east-1" },
+    url: `https://sts.example.org/?Version=2011-06-15&${query}`,
+    headers: { ...headers },
+    signQuery: true,
+    datetime: "20260102T030405Z",
+    accessKeyId: key.id,
+    secretAccessKey: key.secret,
+    service: "sts",
+    region: "us-east-1",
   }).sign();
   return `k8s-aws-v1.${Buffer.from(url.href + suffix).toString("base64url")}`;
 }

@@ -3,7 +3,8 @@ import { checkQuota, footprintOf, sumOf } from "../../../../../provider/service/
 import { cluster, resource } from "../../../../support/service/resources.js";
 
 const onAws = resource("cluster", "prod", {
-  ...{ version: "1.36.3", iaas: { aws: { region: "eu-central-1" } } },
+  version: "1.36.3",
+  iaas: { aws: { region: "eu-central-1" } },
   control_plane: { replicas: 3, instance_type: "big", zones: ["a"], disk_size: 30, etcd_volume: { size_gib: 10 } },
 });
 const sizes = { machine_sizes: { big: { cpus: 4, memory_gib: 16 }, small: { cpus: 1, memory_gib: 2 } } };
@@ -39,7 +40,8 @@ it("counts a hosted control plane as no machine", () => {
 });
 
 it("refuses growth past a limit or of unknown size, and lets an owner above its quota shrink", () => {
-  const [less, more] = [footprintOf([onAws], sizes), footprintOf([onAws, group(1)], sizes)];
+  const less = footprintOf([onAws], sizes);
+  const more = footprintOf([onAws, group(1)], sizes);
   expect(() => checkQuota("project", { cpus: 13 }, less, more)).toThrow("the project would have 14 CPUs, and may have 13");
   expect(() => checkQuota("project", { cpus: 1 }, more, less)).not.toThrow();
   expect(() => checkQuota("organization", { memory_gib: 99 }, sumOf([]), footprintOf([onAws], {}))).toThrow("the size of big is not known");

@@ -6,7 +6,8 @@ const state = (entries: Record<string, object>) =>
   new Map(Object.entries(entries).map(([address, attributes]) => [address, { attributes: { ...attributes }, tainted: false }]));
 const ok: JobResult = { applied: true, errors: [], completed: [] };
 const failing = (address: string | null, completed: string[] = []): JobResult => ({
-  ...{ applied: true, completed },
+  applied: true,
+  completed,
   errors: [{ address, code: "x", message: "broken" }],
 });
 const kinds = (verdicts: ReturnType<typeof judge>) => Object.fromEntries([...verdicts].map(([id, { kind }]) => [id, kind]));

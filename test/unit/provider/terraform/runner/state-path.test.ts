@@ -34,7 +34,8 @@ it("knows where the state of a workspace lies", () => {
 });
 
 it("lists the files behind a state from what terraform init recorded", () => {
-  const [record, selected] = [join(folder, ".terraform/terraform.tfstate"), join(folder, ".terraform/environment")];
+  const record = join(folder, ".terraform/terraform.tfstate");
+  const selected = join(folder, ".terraform/environment");
   const local = (path: string) => ({ local: true, files: [record, selected, join(folder, path)] });
   expect(stateFiles(folder, {})).toEqual(local("terraform.tfstate"));
   mkdirSync(join(folder, ".terraform"));

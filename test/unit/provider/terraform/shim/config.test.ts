@@ -98,7 +98,8 @@ describe("dataLookup", () => {
     const one = dataLookup({
       dataSource: "toy_things",
       config: ({ name }) => (typeof name === "string" ? { name } : null),
-      ...{ none: /no results/, several: /more than one/ },
+      none: /no results/,
+      several: /more than one/,
     });
     const says = (summary: string) =>
       ({

@@ -5,7 +5,10 @@ import { fakeEngine } from "../../../../../support/fake-engine.js";
 
 const label = (name: string): string => `honest-paas.dev/${name}`;
 const container = (id: string, name: string, more: object = {}) => ({
-  ...{ Id: `c-${id}`, State: "running", Created: 1, NetworkSettings: null },
+  Id: `c-${id}`,
+  State: "running",
+  Created: 1,
+  NetworkSettings: null,
   Labels: { [label("id")]: id, [label("name")]: name, ...more },
 });
 const containers = [container("i-1", "demo-cp-a"), container("i-2", "demo-web-a-x11111", { [label("pool")]: "web" })];

@@ -4,7 +4,8 @@ import { workloadIdentity } from "../../../../../../provider/resources/barrier/p
 import { type ObjectValue, unknown, type Value } from "../../../../../../provider/terraform/framework/value.js";
 import { objectsOfPart } from "../../../../../support/barrier-parts.js";
 
-const [a, b] = ["https://a.example.com", "https://b.example.com"];
+const a = "https://a.example.com";
+const b = "https://b.example.com";
 const three = { version: "1.36.3", members: { a: "", b: "", c: "" } };
 
 function codes(before: Value, after: Value, cluster: ObjectValue = three): readonly unknown[] {
