@@ -3,12 +3,12 @@ import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
 
 const project = (name: string, include: string | string[], extra: object = {}) => ({
-  test: { name, include: [include].flat(), setupFiles: ["test/support/setup.ts"], ...extra },
+  test: { name, include: [include].flat(), setupFiles: ["test/support/harness/setup.ts"], ...extra },
 });
 
 const unitTests = "test/unit/**/*.test.ts";
 const unit = {
-  setupFiles: ["test/support/setup.ts", "test/support/closed-world.ts"],
+  setupFiles: ["test/support/harness/setup.ts", "test/support/harness/closed-world.ts"],
   // against hangs only: CI compiles beside them
   testTimeout: 60_000,
   hookTimeout: 60_000,
@@ -25,7 +25,7 @@ const browserTests = "test/acceptance/service/console.test.ts";
 const longTests = "test/{e2e,acceptance}/**/*.long.test.ts";
 /** Part of npm test: one file each for the protocol, the constructs and the managed resources, with real Terraform and no Docker. */
 const smokeTests = ["protocol/lifecycle", "constructs/local-stack", "managed/rename"].map((name) => `test/acceptance/${name}.test.ts`);
-const earlierRuns = { globalSetup: ["test/support/earlier-runs.ts"] };
+const earlierRuns = { globalSetup: ["test/support/harness/earlier-runs.ts"] };
 const realCluster = { ...earlierRuns, testTimeout: 600_000, hookTimeout: 900_000, fileParallelism: false };
 
 export default defineConfig({

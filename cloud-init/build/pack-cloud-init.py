@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes provider/cluster/boot/gen/cloud-init-sources.ts: the Python sources as the provider sends them to machines.
+"""Writes provider/cluster/lifecycle/boot/gen/cloud-init-sources.ts: the Python sources as the provider sends them to machines.
 
 User-data has to fit into 16 384 bytes, so comments, docstrings and needless white space are taken out, indentation is one
 space and names that only one function knows are one letter long. Works on tokens, not on a printed syntax tree, so that
@@ -22,7 +22,7 @@ import bundle_boot_stage as bundle  # noqa: E402
 from strip_annotations import without_annotations  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-TARGET = ROOT / "provider/cluster/boot/gen/cloud-init-sources.ts"
+TARGET = ROOT / "provider/cluster/lifecycle/boot/gen/cloud-init-sources.ts"
 SILENT = (tokenize.COMMENT, tokenize.NL, tokenize.ENDMARKER)
 WORDS = (tokenize.NAME, tokenize.NUMBER, tokenize.STRING)
 

@@ -1,4 +1,4 @@
-"""The API server's own files, flags and mounts, as the boot document lists them (provider/cluster/boot/api-server)."""
+"""The API server's own files, flags and mounts, as the boot document lists them (provider/cluster/lifecycle/boot/api-server)."""
 
 from __future__ import annotations
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-# provider/cluster/boot/boot.schema.json
+# provider/cluster/lifecycle/boot/boot.schema.json
 Document = dict[str, Any]
 # one entry of the document's "programs"
 Program = dict[str, Any]

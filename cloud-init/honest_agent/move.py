@@ -1,6 +1,6 @@
 """Runs a control plane migration on one member, whether a machine or a pod: observes, asks move_step, and acts.
 
-It keeps nothing that matters in memory, so an agent can be killed at any point. provider/cluster/move/request.ts writes the request.
+It keeps nothing that matters in memory, so an agent can be killed at any point. provider/cluster/hosted/move/request.ts writes the request.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """What every duty of a hosted member shares: its document, its settings, both clusters, and how it is stopped.
 
-provider/cluster/hosted/layout.ts has the same names, paths and ports.
+provider/cluster/hosted/members/layout.ts has the same names, paths and ports.
 """
 
 from __future__ import annotations

@@ -14,7 +14,7 @@ import urllib.request
 from honest.host import PKI
 from move_probe import context_of
 
-# as in provider/cluster/konnectivity/server.ts
+# as in provider/cluster/components/konnectivity/server.ts
 PROXY = ("127.0.0.1", 8131)
 FILES = (PKI + "/etcd/ca.crt", PKI + "/konnectivity-proxy.crt", PKI + "/konnectivity-proxy.key")
 LONGEST_ANSWER = 4096

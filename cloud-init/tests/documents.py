@@ -4,7 +4,7 @@ import copy
 
 
 def program(component, version, path, checksum, *files, probe=("--version",), folder="/usr/local/bin"):
-    """An entry of "programs", as provider/cluster/boot/programs.ts writes it."""
+    """An entry of "programs", as provider/cluster/lifecycle/boot/programs.ts writes it."""
     row = {"component": component, "version": version, "path": path, "checksum": checksum, "files": list(files)}
     return dict(row, probe=list(probe), folder=folder, exact=component in ("kubernetes", "etcd"))
 

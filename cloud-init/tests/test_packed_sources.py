@@ -161,7 +161,7 @@ def test_text_in_strings_is_not_touched():
 
 
 def test_generated_file_is_up_to_date():
-    assert (ROOT / "provider/cluster/boot/gen/cloud-init-sources.ts").read_text() == pack.typescript(), "run npm run generate"
+    assert (ROOT / "provider/cluster/lifecycle/boot/gen/cloud-init-sources.ts").read_text() == pack.typescript(), "run npm run generate"
 
 
 def test_part_handler_keeps_its_first_line():

@@ -235,7 +235,7 @@ def called_programs():
 
 
 def test_every_program_that_a_node_calls_is_installed_or_required_of_the_image():
-    installed = (ROOT.parent / "provider/cluster/boot/programs.ts").read_text()
+    installed = (ROOT.parent / "provider/cluster/lifecycle/boot/programs.ts").read_text()
     # these two come with the systemd that has_networkd() and systemctl have found
     required = preflight.EVERY_NODE + preflight.CONTROL_PLANE + ("networkctl", "systemd-run")
     # "req" is the first argument of openssl, which reissue.py puts in front

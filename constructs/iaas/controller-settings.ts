@@ -1,4 +1,4 @@
-// The settings and credentials that all clouds' controllers get from cloud_integration. provider/cluster/core/clouds reads them.
+// The settings and credentials that all clouds' controllers get from cloud_integration. provider/cluster/components/cloud-controllers reads them.
 
 import type { ClusterSpec } from "../spec/gen/spec.js";
 import { isReference, markOf } from "../spec/reference.js";

@@ -5,7 +5,7 @@ export { build } from "../blueprint/build.js";
 export type { MonthlyCost } from "../spec/cost.js";
 export { betterKnown, unhonoured } from "./capabilities.js";
 export { type ClusterCost, estimateCost, estimateNodeGroupCost } from "./cost/estimate.js";
-export { local } from "./local.js";
+export { local } from "./local/index.js";
 export { mapCluster } from "./map.js";
 export type {
   BootOutputs,

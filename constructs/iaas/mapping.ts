@@ -6,6 +6,7 @@ import type { Blueprint, Member } from "../blueprint/blueprint.js";
 import type { MachinePool } from "../blueprint/pool.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
 import type { Problem } from "../spec/problem.js";
+import type { Billing } from "./cost/billing.js";
 import type { Quota } from "./quotas.js";
 import type { Arg, Args, Ref, Text, VendorResource } from "./resource.js";
 
@@ -139,7 +140,7 @@ export interface MachineArguments {
 
 /**
  * What the manager needs to create the elastic machines of one pool. All values are strings or references to strings, and reach the
- * cloud's client (provider/clouds/machines) as they are. Image, instance type, disks and user-data come from the pool itself.
+ * cloud's client (provider/clouds/NAME/machines.ts) as they are. Image, instance type, disks and user-data come from the pool itself.
  */
 export interface MappedPool {
   /** Launch template, role policy and the like, named "POOL_ID-purpose". The pool depends on them. */
@@ -186,4 +187,6 @@ export interface Mapping {
   readonly warn?: (spec: ClusterSpec) => readonly Problem[];
   /** The quotas that a cluster can exceed in a new account. Each needs a field in iaas.NAME.quotas. */
   readonly quotas?: readonly Quota[];
+  /** For cost estimates and invoices. @default only machines and their data volumes have a price */
+  readonly billing?: Billing;
 }

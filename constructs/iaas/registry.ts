@@ -2,9 +2,9 @@
 import { type CloudName, cloudOf } from "../spec/defaults.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
 import { aws, k2 } from "./aws/index.js";
-import { hcloud } from "./hcloud.js";
+import { hcloud } from "./hcloud/index.js";
 import { kubevirt } from "./kubevirt/index.js";
-import { local } from "./local.js";
+import { local } from "./local/index.js";
 import type { Mapping } from "./mapping.js";
 import { openstack } from "./openstack/index.js";
 import { preview } from "./preview.js";

@@ -10,7 +10,7 @@ export interface CatalogueChart {
 }
 
 interface Release {
-  /** In the order of installation. Without charts, provider/cluster/catalogue builds the objects. */
+  /** In the order of installation. Without charts, provider/cluster/addons/catalogue builds the objects. */
   readonly charts?: readonly CatalogueChart[];
   /** By role. For a chart, these are the images that it runs with the default values. */
   readonly images: Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-// Upstream's container images of the optional components. provider/mirror/component-recipes.ts builds each from source under the same
+// Upstream's container images of the optional components. provider/clients/mirror/component-recipes.ts builds each from source under the same
 // reference where its registry cannot be reached.
 export const componentImages = {
   node: "docker.io/library/node:22.23.3-bookworm-slim",

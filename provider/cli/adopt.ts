@@ -2,12 +2,12 @@
 import { resolve } from "node:path";
 import { kubeadmServerName } from "../../constructs/spec/adoption.js";
 import { UserError } from "../base/user-error.js";
-import { type Checked, checkAdoption, suggestedSpec } from "../cluster/adoption/check.js";
-import type { Finding } from "../cluster/adoption/findings.js";
-import { connect } from "../kube/client.js";
-import { describeFailure } from "../kube/outcome.js";
-import { importPki } from "../pki/import.js";
-import { issueClient } from "../pki/issue.js";
+import { connect } from "../clients/kube/client.js";
+import { describeFailure } from "../clients/kube/outcome.js";
+import { importPki } from "../clients/pki/import.js";
+import { issueClient } from "../clients/pki/issue.js";
+import { type Checked, checkAdoption, suggestedSpec } from "../cluster/hosted/adoption/check.js";
+import type { Finding } from "../cluster/hosted/adoption/findings.js";
 import { type Command, type FlagValues, first, has, type Io } from "./command.js";
 
 function endpointFrom(flags: FlagValues): string {

@@ -3,15 +3,15 @@ import { setMaxListeners } from "node:events";
 import { resolve } from "node:path";
 import { systemClock } from "../base/clock.js";
 import { UserError } from "../base/user-error.js";
-import { adoptionObjects } from "../capi/adoption.js";
-import { capiController } from "../capi/controller.js";
-import { EksError, eksClient } from "../capi/eks.js";
-import { readKubeconfig } from "../capi/kubeconfig.js";
-import { providerManifests } from "../capi/manifests.js";
+import { clientOver } from "../clients/kube/client.js";
 import { yamlText } from "../cluster/access/yaml-text.js";
-import { clientOver } from "../kube/client.js";
 import { accountTransport, credentialTransport } from "../manager/account.js";
 import { runController } from "../manager/loop.js";
+import { adoptionObjects } from "../service/capi/adoption.js";
+import { capiController } from "../service/capi/controller.js";
+import { EksError, eksClient } from "../service/capi/eks.js";
+import { readKubeconfig } from "../service/capi/kubeconfig.js";
+import { providerManifests } from "../service/capi/manifests.js";
 import { type Command, durationIn, type Flag, type FlagValues, first, type Io } from "./command.js";
 
 const serviceFlags: readonly Flag[] = [

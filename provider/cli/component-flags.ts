@@ -2,7 +2,7 @@
 
 import { componentVersion, kubernetesVersion } from "../../constructs/spec/spellings.js";
 import { UserError } from "../base/user-error.js";
-import { type Components, componentsOf, defaultVersion, supportedVersions } from "../mirror/versions.js";
+import { type Components, componentsOf, defaultVersion, supportedVersions } from "../clients/mirror/versions.js";
 import { type Flag, type FlagValues, first } from "./command.js";
 
 const minorOf = (version: string): string => version.replace(/\.\d+$/, "");

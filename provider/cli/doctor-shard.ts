@@ -1,10 +1,10 @@
 // honest-paas doctor --shard: checks that a shard's management cluster has what members need.
 import { UserError } from "../base/user-error.js";
+import { describeFailure } from "../clients/kube/outcome.js";
 import { clientOf } from "../cluster/access/client.js";
-import { record, string } from "../cluster/facts/node-status.js";
-import { checkShard } from "../cluster/shard/fitness.js";
-import { attributesIn, managementAccess } from "../cluster/status/hosted.js";
-import { describeFailure } from "../kube/outcome.js";
+import { attributesIn, managementAccess } from "../cluster/health/status/hosted.js";
+import { checkShard } from "../cluster/hosted/shard/fitness.js";
+import { record, string } from "../cluster/lifecycle/facts/node-status.js";
 import type { State } from "../terraform/runner/state.js";
 import type { Io } from "./command.js";
 

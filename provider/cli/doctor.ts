@@ -2,17 +2,17 @@
 
 import { resolve } from "node:path";
 import { UserError } from "../base/user-error.js";
+import { componentsOf, defaultVersion } from "../clients/mirror/versions.js";
 import { createEngine } from "../clouds/local/engine.js";
 import { formatBytes } from "../clouds/local/free-space.js";
 import { type ClusterAccess, chooseCluster, clustersIn } from "../cluster/access/access.js";
-import { diagnose } from "../cluster/diagnosis/diagnose.js";
-import { gather } from "../cluster/diagnosis/gather.js";
-import { engineNeeds, goNeed, mirrorNeed, type Need } from "../cluster/local/disk-space.js";
-import { engineHost } from "../cluster/local/engine-host.js";
-import { timeOf } from "../cluster/status/format.js";
-import { clusterState } from "../cluster/status/from-state.js";
-import { availableUpgrade } from "../cluster/status/upgrade.js";
-import { componentsOf, defaultVersion } from "../mirror/versions.js";
+import { diagnose } from "../cluster/health/diagnosis/diagnose.js";
+import { gather } from "../cluster/health/diagnosis/gather.js";
+import { engineNeeds, goNeed, mirrorNeed, type Need } from "../cluster/health/local/disk-space.js";
+import { engineHost } from "../cluster/health/local/engine-host.js";
+import { timeOf } from "../cluster/health/status/format.js";
+import { clusterState } from "../cluster/health/status/from-state.js";
+import { availableUpgrade } from "../cluster/health/status/upgrade.js";
 import { findTerraform, installHint, onPath } from "../terraform/runner/find.js";
 import { containsStack, type State, stackFolder } from "../terraform/runner/state.js";
 import { type Command, type FlagValues, first, has, type Io } from "./command.js";

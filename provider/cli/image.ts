@@ -1,7 +1,8 @@
 // honest-paas image build: builds the local cloud's machine image for one or more Kubernetes versions.
+
+import { ensureMachineImage, machineImageTag } from "../clients/mirror/machine-image.js";
 import { createEngine } from "../clouds/local/engine.js";
-import { engineHost } from "../cluster/local/engine-host.js";
-import { ensureMachineImage, machineImageTag } from "../mirror/machine-image.js";
+import { engineHost } from "../cluster/health/local/engine-host.js";
 import type { Command } from "./command.js";
 import { componentsFrom, versionFlag } from "./component-flags.js";
 import { ensureBuilders, hostOf } from "./demo/host.js";

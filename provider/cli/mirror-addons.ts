@@ -5,10 +5,10 @@ import { cloudImages, controllerClouds, isControllerCloud } from "../../construc
 import { imageReference } from "../../constructs/spec/component-images.js";
 import { choice } from "../../constructs/spec/spellings.js";
 import { UserError } from "../base/user-error.js";
-import { mirrorChart, mirrorHelm } from "../helm/mirror.js";
-import { hostArchitecture } from "../mirror/artefact.js";
-import { withMirrorLock } from "../mirror/build.js";
-import { type ExtraImageOptions, mirrorExtraImages } from "../mirror/extra-images.js";
+import { mirrorChart, mirrorHelm } from "../clients/helm/mirror.js";
+import { hostArchitecture } from "../clients/mirror/artefact.js";
+import { withMirrorLock } from "../clients/mirror/build.js";
+import { type ExtraImageOptions, mirrorExtraImages } from "../clients/mirror/extra-images.js";
 import type { Flag, FlagValues } from "./command.js";
 
 export const addonFlags: readonly Flag[] = [

@@ -3,11 +3,11 @@
 import { join, resolve } from "node:path";
 import { choice } from "../../constructs/spec/spellings.js";
 import { UserError } from "../base/user-error.js";
-import { type Architecture, hostArchitecture } from "../mirror/artefact.js";
-import { buildMirror, type Source } from "../mirror/build.js";
-import { cacheRoot } from "../mirror/cache.js";
-import { serveMirror } from "../mirror/serve.js";
-import { verifyMirror } from "../mirror/verify.js";
+import { type Architecture, hostArchitecture } from "../clients/mirror/artefact.js";
+import { buildMirror, type Source } from "../clients/mirror/build.js";
+import { cacheRoot } from "../clients/mirror/cache.js";
+import { serveMirror } from "../clients/mirror/serve.js";
+import { verifyMirror } from "../clients/mirror/verify.js";
 import { type Command, type Flag, type FlagValues, first, type Io, wholeNumber } from "./command.js";
 import { componentsFrom, overrideFlags, versionFlag } from "./component-flags.js";
 import { ensureBuilders, hostOf } from "./demo/host.js";

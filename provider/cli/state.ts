@@ -1,5 +1,5 @@
 // The state as the commands see it: objects inside managed resources appear as resources of the stack.
-import { withManagedObjects } from "../managed/state/managed-objects.js";
+import { withManagedObjects } from "../composite/state/managed-objects.js";
 import { pullRawState, type State } from "../terraform/runner/state.js";
 
 export async function pullState(folder: string, env: Readonly<Record<string, string | undefined>>): Promise<State> {

@@ -1,10 +1,20 @@
-// Provider facts by the cloud's name under `iaas`. A cloud without an entry still works, but its objects cannot be found after a lost
-// response, and its credentials are not checked before the first read or create.
-import { unknownVendor, type VendorFacts } from "./cloud.js";
-import { aws, k2 } from "./ec2.js";
-import { hcloud } from "./hcloud.js";
-import { openstack } from "./openstack.js";
+// The registry of clouds, by their name under `iaas`. A cloud without an entry works with its mapping alone.
+import { aws, k2 } from "./aws/index.js";
+import { hcloud } from "./hcloud/index.js";
+import { local } from "./local/index.js";
+import { openstack } from "./openstack/index.js";
+import type { Cloud } from "./shared/cloud.js";
+import { unknownVendor, type VendorFacts } from "./shared/lookups.js";
+import type { Caller, CloudAccess, MachineCloud } from "./shared/machines.js";
 
-const known: Readonly<Record<string, VendorFacts>> = { openstack, aws, k2, hcloud };
+const clouds = new Map<string, Cloud>(Object.entries({ aws, k2, hcloud, local, openstack }));
 
-export const vendorFacts = (cloud: string): VendorFacts => known[cloud] ?? unknownVendor;
+export const cloudNamed = (name: string): Cloud => clouds.get(name) ?? {};
+
+export const vendorFacts = (cloud: string): VendorFacts => cloudNamed(cloud).lookups ?? unknownVendor;
+
+export const hasMachineCloud = (cloud: string): boolean => cloudNamed(cloud).machines !== undefined;
+
+/** undefined for a cloud without a client. */
+export const machineCloud = (access: CloudAccess, caller: Caller): MachineCloud | undefined =>
+  cloudNamed(access.cloud).machines?.(access, caller);

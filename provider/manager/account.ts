@@ -4,8 +4,8 @@ import type { IncomingMessage } from "node:http";
 import { Agent, request } from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { failed, ok } from "../kube/outcome.js";
-import { type HttpRequest, isConnectionReset, type Transport, toFailure } from "../kube/transport.js";
+import { failed, ok } from "../clients/kube/outcome.js";
+import { type HttpRequest, isConnectionReset, type Transport, toFailure } from "../clients/kube/transport.js";
 
 export interface AccountTransport extends Transport {
   /** Calls `changed` for every event of a collection, and once when the watch starts. Resolves when the watch ends, for whatever reason. */

@@ -1,10 +1,10 @@
 // Leader election on a Lease, by client-go's rules: a candidate takes over when it has seen no renewal for the whole duration by its own
 // clock, and the leader stops well before that if it cannot renew. resourceVersion decides between candidates.
 import type { Clock } from "../base/clock.js";
-import type { KubeClient } from "../kube/client.js";
-import { healthAnnotation, type ManagerHealth, managerLabel, managerLeaseKey } from "../kube/manager.js";
-import type { KubeObject } from "../kube/object.js";
-import { describeFailure, isConflict } from "../kube/outcome.js";
+import type { KubeClient } from "../clients/kube/client.js";
+import { healthAnnotation, type ManagerHealth, managerLabel, managerLeaseKey } from "../clients/kube/manager.js";
+import type { KubeObject } from "../clients/kube/object.js";
+import { describeFailure, isConflict } from "../clients/kube/outcome.js";
 
 export interface Election {
   readonly client: KubeClient;

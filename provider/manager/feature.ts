@@ -1,6 +1,6 @@
 // What a feature of the manager is given and what it provides. features.ts lists them.
 import type { Clock } from "../base/clock.js";
-import type { KubeClient } from "../kube/client.js";
+import type { KubeClient } from "../clients/kube/client.js";
 
 export interface FeatureContext {
   readonly cluster: string;
@@ -9,7 +9,7 @@ export interface FeatureContext {
   readonly clock: Clock;
   /** Writes a line to the pod's log. */
   readonly log: (message: string) => void;
-  /** The `settings` of the ManagerFeature in provider/cluster/core/manager.ts. */
+  /** The `settings` of the ManagerFeature in provider/cluster/components/manager.ts. */
   readonly settings: Readonly<Record<string, string>>;
   /** Its `credentials`, read from the mounted Secret at each call. */
   readonly credentials: () => Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-// The manager's features, by the name that provider/cluster/core gives them in its configuration.
+// The manager's features, by the name that provider/cluster/components gives them in its configuration.
 import { autoscaling } from "./autoscaling/feature.js";
 import type { FeatureFactory } from "./feature.js";
 import { localLoadBalancers } from "./local/load-balancers.js";

@@ -1,8 +1,8 @@
 // The manager: starts the configured features, and runs their controllers while this replica holds the Lease.
 import { setMaxListeners } from "node:events";
 import type { Clock } from "../base/clock.js";
-import type { KubeClient } from "../kube/client.js";
-import type { ManagerConfig } from "../kube/manager.js";
+import type { KubeClient } from "../clients/kube/client.js";
+import type { ManagerConfig } from "../clients/kube/manager.js";
 import { runElection } from "./election.js";
 import type { FeatureFactory } from "./feature.js";
 import { type LoopOptions, runController } from "./loop.js";

@@ -1,6 +1,6 @@
 // How long a pending pod waits for an elastic node, against adding a worker by an apply, on a real local cluster. The two alternate.
 import { connectAutoscaler, elasticContainers, elasticNodes, onePerNode } from "../support/autoscaling/local-cluster.js";
-import { programProject } from "../support/program-project.js";
+import { programProject } from "../support/clusters/program-project.js";
 import { type Figures, figures, ratios, word } from "./figures.js";
 import type { Section } from "./section.js";
 

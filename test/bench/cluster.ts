@@ -3,9 +3,9 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { manifests } from "../../provider/cli/demo/workload.js";
-import { kubeRouter } from "../../provider/cluster/core/kube-router.js";
-import type { KubeObject } from "../../provider/kube/object.js";
-import { componentsOf, defaultVersion } from "../../provider/mirror/versions.js";
+import type { KubeObject } from "../../provider/clients/kube/object.js";
+import { componentsOf, defaultVersion } from "../../provider/clients/mirror/versions.js";
+import { kubeRouter } from "../../provider/cluster/components/kube-router.js";
 import { type Figures, figures, ratios, word } from "./figures.js";
 import { type KubectlTimes, timeKubectl } from "./kubectl.js";
 import { output } from "./process.js";

@@ -2,7 +2,7 @@
 // Terraform and the provider each took. The provider runs in this process.
 import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { workspace } from "../support/terraform.js";
+import { workspace } from "../support/programs/terraform.js";
 import type { PlanCost } from "./growth/measure.js";
 import { type Nodes, providerWithoutMachines } from "./growth/provider.js";
 

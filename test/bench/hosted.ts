@@ -2,11 +2,11 @@
 import { get } from "node:https";
 import { setTimeout as pause } from "node:timers/promises";
 import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
-import { attributesIn } from "../../provider/cluster/status/hosted.js";
+import { attributesIn } from "../../provider/cluster/health/status/hosted.js";
 import type { State } from "../../provider/terraform/runner/state.js";
-import { freePort } from "../support/free-port.js";
+import { type ProgramProject, programProject } from "../support/clusters/program-project.js";
+import { freePort } from "../support/harness/free-port.js";
 import { shardIn } from "../support/hosted/shard.js";
-import { type ProgramProject, programProject } from "../support/program-project.js";
 import { type Figures, figures, ratios, word } from "./figures.js";
 import { output } from "./process.js";
 import type { Section, Tools } from "./section.js";

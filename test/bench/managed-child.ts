@@ -1,6 +1,6 @@
 // Measures one number of managed clusters in a separate process, to isolate its memory. Terraform is real. The provider and a fake
 // Hetzner provider built from the real schema run in this process, so the plugin protocol is fully encoded and decoded.
-import { managedHcloud } from "../support/managed-hcloud.js";
+import { managedHcloud } from "../support/fixtures/managed-hcloud.js";
 import type { ManagedRun, Spent } from "./managed.js";
 import { timeNotes } from "./notes.js";
 

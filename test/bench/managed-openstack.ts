@@ -4,10 +4,10 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Arg, isRef, isText, type VendorResource } from "../../constructs/iaas/resource.js";
-import { evaluateCluster, evaluateGroup } from "../../provider/managed/evaluate.js";
-import { parseSpec } from "../../provider/managed/input.js";
-import type { Inventory, InventoryEntry } from "../../provider/managed/instance.js";
-import { attributeAt } from "../../provider/managed/resolve.js";
+import { evaluateCluster, evaluateGroup } from "../../provider/composite/evaluate.js";
+import { parseSpec } from "../../provider/composite/input.js";
+import type { Inventory, InventoryEntry } from "../../provider/composite/instance.js";
+import { attributeAt } from "../../provider/composite/resolve.js";
 import { type ManagedStage, managedStage } from "../acceptance/openstack/managed-fixture.js";
 import { mirrorConfig, openStackProvider } from "../support/openstack/provider.js";
 import { type Figures, figures, ratios, word } from "./figures.js";

@@ -31,7 +31,7 @@ export const start: Section<Start> = {
       // a separate process, because children of a large process start more slowly; and a clean environment, because
       // overhead on both sides would flatter the ratio
       const env = { PATH: process.env.PATH, TMPDIR: folder, ...plugin };
-      const script = join(root, "test/support/start-times.mjs");
+      const script = join(root, "test/support/harness/start-times.mjs");
       const times = JSON.parse(await output(process.execPath, [script, launcher, String(rounds)], { env, signal })) as {
         readonly bare: readonly number[];
         readonly program: readonly number[];

@@ -1,10 +1,10 @@
 // How much of each cloud's user-data limit a machine of each role uses.
 import { randomBytes } from "node:crypto";
 import type { MachineSpec } from "../../constructs/blueprint/machine-spec.js";
-import { deliveredStage, renderUserData, spareBytes } from "../../provider/cluster/boot/user-data.js";
-import { defaultVersion } from "../../provider/mirror/versions.js";
-import { bundleOf } from "../../provider/pki/bundle.js";
-import { createPki } from "../../provider/pki/create.js";
+import { defaultVersion } from "../../provider/clients/mirror/versions.js";
+import { bundleOf } from "../../provider/clients/pki/bundle.js";
+import { createPki } from "../../provider/clients/pki/create.js";
+import { deliveredStage, renderUserData, spareBytes } from "../../provider/cluster/lifecycle/boot/user-data.js";
 import { largestInputs } from "../../provider/resources/boot/sample.js";
 import type { Section } from "./section.js";
 import { table } from "./table.js";

@@ -2,11 +2,11 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { artefactsOf, type GoBuild, hostArchitecture, kubernetesBuild } from "../../provider/mirror/artefact.js";
-import { createAtomically, exists } from "../../provider/mirror/cache.js";
-import { buildGoModule, compilerEnv, compilerFlags, wrapperGoMod } from "../../provider/mirror/go-module.js";
-import { runProgram } from "../../provider/mirror/program.js";
-import type { Components } from "../../provider/mirror/versions.js";
+import { artefactsOf, type GoBuild, hostArchitecture, kubernetesBuild } from "../../provider/clients/mirror/artefact.js";
+import { createAtomically, exists } from "../../provider/clients/mirror/cache.js";
+import { buildGoModule, compilerEnv, compilerFlags, wrapperGoMod } from "../../provider/clients/mirror/go-module.js";
+import { runProgram } from "../../provider/clients/mirror/program.js";
+import type { Components } from "../../provider/clients/mirror/versions.js";
 import type { Layout } from "./layout.js";
 
 const kubernetes = "k8s.io/kubernetes";

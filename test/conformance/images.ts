@@ -1,10 +1,10 @@
 // Substitutes for the images that the conformance tests start, under the names that the tests' own table gives them.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { hostArchitecture } from "../../provider/mirror/artefact.js";
-import { linkOrCopy, writeAtomic } from "../../provider/mirror/cache.js";
-import type { Layer } from "../../provider/mirror/layer.js";
-import { blobPath, digestOf, type MirroredImage, manifestType, splitReference, tagManifest } from "../../provider/mirror/oci.js";
+import { hostArchitecture } from "../../provider/clients/mirror/artefact.js";
+import { linkOrCopy, writeAtomic } from "../../provider/clients/mirror/cache.js";
+import type { Layer } from "../../provider/clients/mirror/layer.js";
+import { blobPath, digestOf, type MirroredImage, manifestType, splitReference, tagManifest } from "../../provider/clients/mirror/oci.js";
 import type { Binaries } from "./binaries.js";
 import { appletFolder, buildLayers, type LayerName } from "./layers.js";
 import type { Layout } from "./layout.js";

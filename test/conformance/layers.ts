@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { pack } from "tar-stream";
-import { debianRootfs } from "../../provider/mirror/debian.js";
-import { type Layer, writeLayer } from "../../provider/mirror/layer.js";
-import { digestOf } from "../../provider/mirror/oci.js";
-import { runProgram } from "../../provider/mirror/program.js";
+import { debianRootfs } from "../../provider/clients/mirror/debian.js";
+import { type Layer, writeLayer } from "../../provider/clients/mirror/layer.js";
+import { digestOf } from "../../provider/clients/mirror/oci.js";
+import { runProgram } from "../../provider/clients/mirror/program.js";
 import type { Binaries } from "./binaries.js";
 import type { Layout } from "./layout.js";
 

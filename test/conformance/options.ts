@@ -2,7 +2,7 @@
 
 import { UserError } from "../../provider/base/user-error.js";
 import { type Flag, type FlagValues, first, has, wholeNumber } from "../../provider/cli/command.js";
-import { type Components, componentsOf, defaultVersion, supportedVersions } from "../../provider/mirror/versions.js";
+import { type Components, componentsOf, defaultVersion, supportedVersions } from "../../provider/clients/mirror/versions.js";
 import type { Phase } from "./plan.js";
 
 const defaultProcs = 16;

@@ -1,7 +1,7 @@
 // Sums ginkgo's JSON reports. A resumed run adds reports; a test's result is that of its last attempt.
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { exists } from "../../provider/mirror/cache.js";
+import { exists } from "../../provider/clients/mirror/cache.js";
 
 /** The fields that are read of ginkgo's types.SpecReport. */
 export interface SpecReport {

@@ -2,8 +2,8 @@
 import { mkdir, rename, rm } from "node:fs/promises";
 import { UserError } from "../../provider/base/user-error.js";
 import type { Io } from "../../provider/cli/command.js";
-import { exists } from "../../provider/mirror/cache.js";
-import type { MirroredImage } from "../../provider/mirror/oci.js";
+import { exists } from "../../provider/clients/mirror/cache.js";
+import type { MirroredImage } from "../../provider/clients/mirror/oci.js";
 import { buildBinaries } from "./binaries.js";
 import { listTests, runBatch } from "./ginkgo.js";
 import { buildImages } from "./images.js";

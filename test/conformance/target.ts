@@ -4,10 +4,10 @@ import { once } from "node:events";
 import { pipeline } from "node:stream/promises";
 import { UserError } from "../../provider/base/user-error.js";
 import type { Io } from "../../provider/cli/command.js";
-import { imageArchive } from "../../provider/mirror/image-archive.js";
-import type { MirroredImage } from "../../provider/mirror/oci.js";
-import { runProgram } from "../../provider/mirror/program.js";
-import { type ServedMirror, serveMirror } from "../../provider/mirror/serve.js";
+import { imageArchive } from "../../provider/clients/mirror/image-archive.js";
+import type { MirroredImage } from "../../provider/clients/mirror/oci.js";
+import { runProgram } from "../../provider/clients/mirror/program.js";
+import { type ServedMirror, serveMirror } from "../../provider/clients/mirror/serve.js";
 import { registryHost } from "./images.js";
 import type { Layout } from "./layout.js";
 

@@ -4,10 +4,10 @@ import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { componentImages } from "../../constructs/spec/component-images.js";
-import { runProgram } from "../../provider/mirror/program.js";
+import { runProgram } from "../../provider/clients/mirror/program.js";
 import { type ChartServer, chartServer, packChart } from "../support/addons/charts.js";
 import { deploymentOf, manifestOf } from "../support/addons/cluster.js";
-import { type HclProject, hclProject } from "../support/hcl-project.js";
+import { type HclProject, hclProject } from "../support/clusters/hcl-project.js";
 
 let project: HclProject;
 let server: ChartServer;

@@ -1,12 +1,12 @@
 // Autoscaling under faults, on one real cluster: a killed manager, no capacity, a spot interruption, node repair, a rolling update under
 // a PodDisruptionBudget, and a destroy without an API. A scripted client stands in for the Cluster Autoscaler.
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { poolLabel } from "../../provider/cluster/facts/node-status.js";
-import type { PoolDocument } from "../../provider/cluster/pools/document.js";
-import type { Ledger } from "../../provider/cluster/pools/ledger.js";
-import { unpackJson } from "../../provider/cluster/pools/store.js";
-import { imageNames } from "../../provider/mirror/images.js";
-import { componentsOf } from "../../provider/mirror/versions.js";
+import { imageNames } from "../../provider/clients/mirror/images.js";
+import { componentsOf } from "../../provider/clients/mirror/versions.js";
+import type { PoolDocument } from "../../provider/cluster/autoscaling/document.js";
+import type { Ledger } from "../../provider/cluster/autoscaling/ledger.js";
+import { unpackJson } from "../../provider/cluster/autoscaling/store.js";
+import { poolLabel } from "../../provider/cluster/lifecycle/facts/node-status.js";
 import {
   type ConnectedAutoscaler,
   connectAutoscaler,

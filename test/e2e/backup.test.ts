@@ -1,11 +1,11 @@
 // Snapshots of a real cluster: taken each minute, tried by a restore, sent sealed to a real S3 server on the cluster's own
 // network, listed and verified by the tool. The target comes later than the cluster, so what a change does is seen too.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { imageNames } from "../../provider/mirror/images.js";
-import { componentsOf } from "../../provider/mirror/versions.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { programProject } from "../support/program-project.js";
-import { type S3Server, s3Program, startS3 } from "../support/s3-server.js";
+import { imageNames } from "../../provider/clients/mirror/images.js";
+import { componentsOf } from "../../provider/clients/mirror/versions.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { programProject } from "../support/clusters/program-project.js";
+import { type S3Server, s3Program, startS3 } from "../support/programs/s3-server.js";
 
 const name = "e2e-backup";
 const node = `${name}-cp-a`;

@@ -10,8 +10,8 @@
 //   disk full                                                         cloud-init/tests/test_stages.py
 //   the first apply killed at any moment                              test/e2e/interrupted.long.test.ts
 import { afterEach, describe, expect, it } from "vitest";
-import { type ControlPlaneCluster, controlPlaneCluster, etcdDisks, on, serversOwn } from "../support/control-plane-cluster.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
+import { type ControlPlaneCluster, controlPlaneCluster, etcdDisks, on, serversOwn } from "../support/clusters/control-plane-cluster.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
 
 const name = "e2e-birth";
 const letters = ["a", "b", "c"];

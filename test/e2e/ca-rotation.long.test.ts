@@ -3,13 +3,13 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { Access } from "../../provider/kube/access.js";
-import { connect, type KubeClient } from "../../provider/kube/client.js";
-import { issueClient } from "../../provider/pki/issue.js";
-import { startWriter } from "../support/api-writer.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { identityOf, markCluster } from "../support/identity.js";
-import { programProject } from "../support/program-project.js";
+import type { Access } from "../../provider/clients/kube/access.js";
+import { connect, type KubeClient } from "../../provider/clients/kube/client.js";
+import { issueClient } from "../../provider/clients/pki/issue.js";
+import { startWriter } from "../support/clusters/api-writer.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { identityOf, markCluster } from "../support/clusters/identity.js";
+import { programProject } from "../support/clusters/program-project.js";
 
 const name = process.env.HONEST_CA_NAME ?? "e2e-ca";
 const replicas = Number(process.env.HONEST_CA_CONTROL_PLANES ?? 3);

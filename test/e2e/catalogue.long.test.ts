@@ -7,10 +7,10 @@ import { pipeline } from "node:stream";
 import { afterAll, describe, expect, it } from "vitest";
 import { componentImages } from "../../constructs/spec/component-images.js";
 import { connectAutoscaler } from "../support/autoscaling/local-cluster.js";
-import { run } from "../support/demo-project.js";
-import { gpuGroup, runtimeLog, sampleResource } from "../support/gpu-group.js";
-import { type HclProject, hclProject } from "../support/hcl-project.js";
-import { type S3Server, s3Program, startS3 } from "../support/s3-server.js";
+import { run } from "../support/clusters/demo-project.js";
+import { gpuGroup, runtimeLog, sampleResource } from "../support/clusters/gpu-group.js";
+import { type HclProject, hclProject } from "../support/clusters/hcl-project.js";
+import { type S3Server, s3Program, startS3 } from "../support/programs/s3-server.js";
 import { type WorkloadCluster, workloadCluster } from "./workloads/cluster.js";
 
 const base = { deletionProtection: false, controlPlane: { replicas: 1 } };

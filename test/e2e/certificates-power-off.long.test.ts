@@ -1,10 +1,10 @@
 // All machines off for longer than any certificate lives, those of etcd's peers and of the kubelets too: three control planes
 // come back by themselves, the worker by an apply that changes nothing else.
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { etcdctl } from "../support/control-plane-cluster.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { certificatesOn } from "../support/served-certificates.js";
-import { certificatesOf, isReady, type ShortLived, shortLivedCluster } from "../support/short-lived-cluster.js";
+import { etcdctl } from "../support/clusters/control-plane-cluster.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { certificatesOn } from "../support/clusters/served-certificates.js";
+import { certificatesOf, isReady, type ShortLived, shortLivedCluster } from "../support/clusters/short-lived-cluster.js";
 
 const name = "e2e-off";
 let cluster: ShortLived | undefined;

@@ -2,11 +2,11 @@
 // times while it is written to; then a longer life is taken in place. What counts is what is served, asked by openssl, and
 // that who holds a renewed certificate still gets in. The steps build on each other, in order.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type BootstrapToken, revokeBootstrapToken, writeBootstrapToken } from "../../provider/kube/bootstrap-tokens.js";
-import { startWriter } from "../support/api-writer.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { certificatesOn, watchCertificates } from "../support/served-certificates.js";
-import { certificatesOf, isReady, type ShortLived, shortLivedCluster } from "../support/short-lived-cluster.js";
+import { type BootstrapToken, revokeBootstrapToken, writeBootstrapToken } from "../../provider/clients/kube/bootstrap-tokens.js";
+import { startWriter } from "../support/clusters/api-writer.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { certificatesOn, watchCertificates } from "../support/clusters/served-certificates.js";
+import { certificatesOf, isReady, type ShortLived, shortLivedCluster } from "../support/clusters/short-lived-cluster.js";
 
 const name = "e2e-certs";
 /** 18 on each control plane, the kubelet's two on a worker. */

@@ -5,9 +5,9 @@ import { join, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, describe, expect, it } from "vitest";
 import { createEngine } from "../../provider/clouds/local/engine.js";
-import { addressOf, ask, claim, diskOf, webDeployment, webService } from "../support/cloud-workload.js";
-import { leftovers, run } from "../support/demo-project.js";
-import { must } from "../support/user-project.js";
+import { addressOf, ask, claim, diskOf, webDeployment, webService } from "../support/clusters/cloud-workload.js";
+import { leftovers, run } from "../support/clusters/demo-project.js";
+import { must } from "../support/clusters/user-project.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
 const name = "e2e-cloud";

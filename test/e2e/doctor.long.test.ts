@@ -6,12 +6,12 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { pullState } from "../../provider/cli/state.js";
 import { clustersIn } from "../../provider/cluster/access/access.js";
-import { diagnose } from "../../provider/cluster/diagnosis/diagnose.js";
-import type { Finding } from "../../provider/cluster/diagnosis/evidence.js";
-import { gather } from "../../provider/cluster/diagnosis/gather.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { programProject } from "../support/program-project.js";
-import { createCa } from "../support/stand-in/certificates.js";
+import { diagnose } from "../../provider/cluster/health/diagnosis/diagnose.js";
+import type { Finding } from "../../provider/cluster/health/diagnosis/evidence.js";
+import { gather } from "../../provider/cluster/health/diagnosis/gather.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { programProject } from "../support/clusters/program-project.js";
+import { createCa } from "../support/fakes/kube/certificates.js";
 
 const name = "e2e-doctor";
 const project = programProject(name, "1.36.3");

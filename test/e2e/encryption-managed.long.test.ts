@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { etcdctl, on } from "../support/control-plane-cluster.js";
-import { type HclProject, hclProject } from "../support/hcl-project.js";
+import { etcdctl, on } from "../support/clusters/control-plane-cluster.js";
+import { type HclProject, hclProject } from "../support/clusters/hcl-project.js";
 
 const name = "e2e-encrypt";
 const machine = `${name}-cp-a`;

@@ -2,9 +2,9 @@
 // etcd's membership after another, the same cluster throughout. After the first growth the machine that founded it and its
 // disk are lost while the two others are off: the empty successor must not found a second one.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { controlPlaneCluster, etcdDisks, on } from "../support/control-plane-cluster.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { writingDuringEach } from "../support/writing.js";
+import { controlPlaneCluster, etcdDisks, on } from "../support/clusters/control-plane-cluster.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { writingDuringEach } from "../support/clusters/writing.js";
 
 const name = "e2e-growth";
 const cluster = controlPlaneCluster(name);

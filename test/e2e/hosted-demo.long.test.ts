@@ -1,6 +1,6 @@
 // honest-paas demo --hosted: a management cluster and its tenant in one stack, with the tenant's volumes, load balancers and an addon.
 import { afterAll, expect, it } from "vitest";
-import { demoProject, leftovers } from "../support/demo-project.js";
+import { demoProject, leftovers } from "../support/clusters/demo-project.js";
 
 const name = "e2e-hosted-demo";
 const project = demoProject(name);

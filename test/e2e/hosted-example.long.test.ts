@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { leftovers } from "../support/demo-project.js";
-import { kubectlFolder } from "../support/kubectl.js";
-import { must, packTarball, type UserProject, userProject } from "../support/user-project.js";
+import { leftovers } from "../support/clusters/demo-project.js";
+import { must, packTarball, type UserProject, userProject } from "../support/clusters/user-project.js";
+import { kubectlFolder } from "../support/programs/kubectl.js";
 
 /** With other cluster names, so that it can run beside a user's copy. */
 const example = (file: string): string =>

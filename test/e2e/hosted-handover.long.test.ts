@@ -3,11 +3,11 @@ import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
-import { type HclProject, hclProject } from "../support/hcl-project.js";
+import { type HclProject, hclProject } from "../support/clusters/hcl-project.js";
+import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
 import { kubectlIn } from "../support/hosted/members.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
-import { must } from "../support/user-project.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
 const name = "e2e-handed";

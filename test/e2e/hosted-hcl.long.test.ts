@@ -2,8 +2,8 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { leftovers } from "../support/demo-project.js";
-import { type HclProject, hclProject } from "../support/hcl-project.js";
+import { leftovers } from "../support/clusters/demo-project.js";
+import { type HclProject, hclProject } from "../support/clusters/hcl-project.js";
 
 const name = "e2e-hosted-hcl";
 let project: HclProject;

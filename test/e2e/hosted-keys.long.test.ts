@@ -8,13 +8,13 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
-import { type Server, whoIs } from "../support/bearer.js";
+import { type Server, whoIs } from "../support/clusters/bearer.js";
+import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
 import { patiently } from "../support/hosted/members.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
-import { clientId, selfSigned, startIssuer } from "../support/oidc-issuer.js";
-import { s3Program, startS3 } from "../support/s3-server.js";
-import { must } from "../support/user-project.js";
+import { clientId, selfSigned, startIssuer } from "../support/programs/oidc-issuer.js";
+import { s3Program, startS3 } from "../support/programs/s3-server.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
 const name = "e2e-keys";

@@ -2,13 +2,13 @@
 import { once } from "node:events";
 import { connect } from "node:tls";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { configMap } from "../../provider/kube/object.js";
+import { configMap } from "../../provider/clients/kube/object.js";
 import type { ObjectValue } from "../../provider/terraform/framework/value.js";
-import { startWriter } from "../support/api-writer.js";
-import { run } from "../support/demo-project.js";
+import { startWriter } from "../support/clusters/api-writer.js";
+import { run } from "../support/clusters/demo-project.js";
+import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster, weighWorkers } from "../support/hosted/management.js";
 import { type Members, membersIn, patiently } from "../support/hosted/members.js";
-import { must } from "../support/user-project.js";
 
 let management: Management;
 let members: Members;

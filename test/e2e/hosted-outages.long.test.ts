@@ -1,11 +1,11 @@
 // A hosted control plane of three members while its management cluster is maintained or down. It needs a management cluster of its own.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { startWriter } from "../support/api-writer.js";
-import { on } from "../support/control-plane-cluster.js";
-import { run } from "../support/demo-project.js";
+import { startWriter } from "../support/clusters/api-writer.js";
+import { on } from "../support/clusters/control-plane-cluster.js";
+import { run } from "../support/clusters/demo-project.js";
+import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
 import { type Members, membersIn, patiently } from "../support/hosted/members.js";
-import { must } from "../support/user-project.js";
 
 const isVoting = 'import urllib.request as r; print(r.urlopen("http://127.0.0.1:2381/readyz").status)';
 

@@ -3,7 +3,7 @@
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { componentImages } from "../../constructs/spec/component-images.js";
-import { on } from "../support/control-plane-cluster.js";
+import { on } from "../support/clusters/control-plane-cluster.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { bootstrap } from "./hosted/bootstrap.js";

@@ -1,7 +1,7 @@
 // A first run of the demo that is killed or fails in mid-apply: destroy right after it leaves nothing.
 import { existsSync, readdirSync } from "node:fs";
 import { afterEach, describe, expect, it } from "vitest";
-import { type DemoProject, demoProject, leftovers } from "../support/demo-project.js";
+import { type DemoProject, demoProject, leftovers } from "../support/clusters/demo-project.js";
 
 const name = "e2e-cut";
 let project: DemoProject | undefined;

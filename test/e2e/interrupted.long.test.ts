@@ -1,7 +1,7 @@
 // The demo is killed with -9 again and again, a little later each time, until a run gets through: it resumes, and nothing is
 // there twice.
 import { afterAll, expect, it } from "vitest";
-import { demoProject, leftovers, run } from "../support/demo-project.js";
+import { demoProject, leftovers, run } from "../support/clusters/demo-project.js";
 
 const name = "e2e-killed-demo";
 const project = demoProject(name);

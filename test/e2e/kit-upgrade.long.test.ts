@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { StatusReport } from "../../provider/cluster/status/shape.js";
-import { eventually, run } from "../support/demo-project.js";
-import { programProject } from "../support/program-project.js";
-import { must } from "../support/user-project.js";
+import type { StatusReport } from "../../provider/cluster/health/status/shape.js";
+import { eventually, run } from "../support/clusters/demo-project.js";
+import { programProject } from "../support/clusters/program-project.js";
+import { must } from "../support/clusters/user-project.js";
 
 const released = "7cd4b07";
 const name = "e2e-kit";

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { awkwardTexts } from "../support/awkward-text.js";
-import { forms, mergeInto } from "../support/kubeconfig-forms.js";
-import { kubectlFolder } from "../support/kubectl.js";
+import { awkwardTexts } from "../support/fixtures/awkward-text.js";
+import { forms, mergeInto } from "../support/fixtures/kubeconfig-forms.js";
+import { kubectlFolder } from "../support/programs/kubectl.js";
 
 type View = Readonly<Record<"clusters" | "users" | "contexts", readonly { readonly name: string }[] | null>>;
 

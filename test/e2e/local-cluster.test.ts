@@ -3,7 +3,7 @@
 // each other, in order.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoProject, eventually, leftovers, run } from "../support/demo-project.js";
+import { demoProject, eventually, leftovers, run } from "../support/clusters/demo-project.js";
 
 const name = "e2e-one";
 const project = demoProject(name);

@@ -2,10 +2,10 @@
 // the plan after it is empty, and machines that no line names are the same ones. The steps build on each other, in order.
 // It runs OpenTofu, and managed.test.ts Terraform. The upgrade and stopped machines are in openstack/honest-cluster.test.ts.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { eventually, run, summaryOf } from "../support/demo-project.js";
-import { type HclProject, hclProject } from "../support/hcl-project.js";
-import { openTofu } from "../support/open-tofu.js";
-import { must } from "../support/user-project.js";
+import { eventually, run, summaryOf } from "../support/clusters/demo-project.js";
+import { type HclProject, hclProject } from "../support/clusters/hcl-project.js";
+import { must } from "../support/clusters/user-project.js";
+import { openTofu } from "../support/programs/open-tofu.js";
 
 const name = "e2e-life";
 

@@ -4,9 +4,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { eventually, type Finished, leftovers, run } from "../support/demo-project.js";
-import { kubectlFolder } from "../support/kubectl.js";
-import { must } from "../support/user-project.js";
+import { eventually, type Finished, leftovers, run } from "../support/clusters/demo-project.js";
+import { must } from "../support/clusters/user-project.js";
+import { kubectlFolder } from "../support/programs/kubectl.js";
 
 const name = "e2e-managed";
 const root = resolve(import.meta.dirname, "../..");

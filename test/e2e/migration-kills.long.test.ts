@@ -4,11 +4,11 @@ import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
-import { run } from "../support/demo-project.js";
+import { run } from "../support/clusters/demo-project.js";
+import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
 import { accessOf, expectMembers, migrate, movingProps, underLoad } from "../support/hosted/migration.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
-import { must } from "../support/user-project.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
 const keep = process.env.HONEST_KEEP;

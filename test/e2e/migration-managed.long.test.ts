@@ -1,11 +1,11 @@
 // honest_cluster migrates its control plane, and deletes the old one, in one apply.
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { Access } from "../../provider/kube/access.js";
-import { type HclProject, hclProject } from "../support/hcl-project.js";
+import type { Access } from "../../provider/clients/kube/access.js";
+import { type HclProject, hclProject } from "../support/clusters/hcl-project.js";
+import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster, secondManagementCluster, weighWorkers } from "../support/hosted/management.js";
 import { underLoad } from "../support/hosted/migration.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
-import { must } from "../support/user-project.js";
 
 const name = "e2e-move-hcl";
 let management: Management;

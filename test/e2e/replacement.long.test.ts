@@ -1,12 +1,12 @@
 // Three control planes that lose machines and disks in every way a terminal offers, with a client at work all the time.
 // three-control-planes.test.ts has the loss of one machine whose disk stays.
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { Access } from "../../provider/kube/access.js";
-import { connect, type KubeClient } from "../../provider/kube/client.js";
-import { issueClient } from "../../provider/pki/issue.js";
-import { startWriter } from "../support/api-writer.js";
-import { demoProject, eventually, leftovers, run } from "../support/demo-project.js";
-import { identityOf, markCluster } from "../support/identity.js";
+import type { Access } from "../../provider/clients/kube/access.js";
+import { connect, type KubeClient } from "../../provider/clients/kube/client.js";
+import { issueClient } from "../../provider/clients/pki/issue.js";
+import { startWriter } from "../support/clusters/api-writer.js";
+import { demoProject, eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { identityOf, markCluster } from "../support/clusters/identity.js";
 
 const name = "e2e-replace";
 const project = demoProject(name);

@@ -1,12 +1,12 @@
 // Three control planes that lose machines and etcd disks at once and go back to a snapshot by one apply, with a client at
 // work all the time; then the living cluster goes back once more.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { imageNames } from "../../provider/mirror/images.js";
-import { componentsOf, defaultVersion } from "../../provider/mirror/versions.js";
-import { startWriter, type Writer, type Written } from "../support/api-writer.js";
-import { etcdctl } from "../support/control-plane-cluster.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { type RestoreCluster, restoreCluster, type Snapshot, soon, whoItIs } from "../support/restore-cluster.js";
+import { imageNames } from "../../provider/clients/mirror/images.js";
+import { componentsOf, defaultVersion } from "../../provider/clients/mirror/versions.js";
+import { startWriter, type Writer, type Written } from "../support/clusters/api-writer.js";
+import { etcdctl } from "../support/clusters/control-plane-cluster.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { type RestoreCluster, restoreCluster, type Snapshot, soon, whoItIs } from "../support/clusters/restore-cluster.js";
 
 const name = "e2e-restore3";
 const components = componentsOf(defaultVersion);

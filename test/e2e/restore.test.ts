@@ -1,8 +1,8 @@
 // One control plane whose machine and etcd disk were lost is not born again, and goes back to a snapshot by one apply. The matrix with
 // three is in restore.long.test.ts.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { type RestoreCluster, restoreCluster, soon, whoItIs } from "../support/restore-cluster.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { type RestoreCluster, restoreCluster, soon, whoItIs } from "../support/clusters/restore-cluster.js";
 
 const name = "e2e-restore";
 

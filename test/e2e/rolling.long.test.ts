@@ -3,8 +3,8 @@
 import type { ChildProcess } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { ChangedCluster } from "../support/changed-cluster.js";
-import { type Finished, run } from "../support/demo-project.js";
+import { ChangedCluster } from "../support/clusters/changed-cluster.js";
+import { type Finished, run } from "../support/clusters/demo-project.js";
 
 const name = "e2e-roll";
 const version = "1.36.3";

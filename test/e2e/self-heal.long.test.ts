@@ -1,11 +1,11 @@
 // Machines that mend themselves: each part of a machine is stopped or frozen, etcd is filled to its quota, on a cluster of
 // three control planes and a worker with a client at work. With self_heal false the same is only said.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { startWriter } from "../support/api-writer.js";
-import { controlPlaneCluster, etcdctl, journal, on } from "../support/control-plane-cluster.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { atOnce, breakages, fillEtcd, healthOf, mended, runs, turnsOf } from "../support/self-heal.js";
-import { writingDuringEach } from "../support/writing.js";
+import { startWriter } from "../support/clusters/api-writer.js";
+import { controlPlaneCluster, etcdctl, journal, on } from "../support/clusters/control-plane-cluster.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { atOnce, breakages, fillEtcd, healthOf, mended, runs, turnsOf } from "../support/clusters/self-heal.js";
+import { writingDuringEach } from "../support/clusters/writing.js";
 
 const name = "e2e-heal";
 const cluster = controlPlaneCluster(name);

@@ -3,12 +3,12 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { eventually, run } from "../support/demo-project.js";
+import { eventually, run } from "../support/clusters/demo-project.js";
+import { must } from "../support/clusters/user-project.js";
 import { type Eks, eksClient, newCluster } from "../support/service/client.js";
 import { clustersNamed, removeClusters } from "../support/service/docker.js";
 import { builtCli, type Served, serve } from "../support/service/served.js";
 import { type V1, v1Client } from "../support/service/v1.js";
-import { must } from "../support/user-project.js";
 
 const folder = mkdtempSync(join(tmpdir(), "hp-networks-"));
 const dataDir = ["--data-dir", join(folder, "data")];

@@ -2,12 +2,12 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { eventually, run } from "../support/demo-project.js";
+import { eventually, run } from "../support/clusters/demo-project.js";
+import { must } from "../support/clusters/user-project.js";
 import { type Eks, eksClient, newCluster, newGroup, type OperationName } from "../support/service/client.js";
 import { clustersNamed, removeClusters } from "../support/service/docker.js";
 import { type Lab, startLab } from "../support/service/lab.js";
 import { type Served, serve } from "../support/service/served.js";
-import { must } from "../support/user-project.js";
 
 const name = "e2e-takeover";
 const all: Served[] = [];

@@ -1,14 +1,14 @@
 // A control plane node that boots from a stock image and has no mirror: it downloads everything over TLS from a server with
 // upstream's layout, under systemd-networkd and systemd-resolved. Its worker boots the baked image.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { buildMirror } from "../../provider/clients/mirror/build.js";
+import { componentsOf, defaultVersion } from "../../provider/clients/mirror/versions.js";
 import { createEngine } from "../../provider/clouds/local/engine.js";
-import { buildMirror } from "../../provider/mirror/build.js";
-import { componentsOf, defaultVersion } from "../../provider/mirror/versions.js";
-import { journal, on } from "../support/control-plane-cluster.js";
-import { eventually, type KubeNode, leftovers, run, summaryOf } from "../support/demo-project.js";
-import { programProject } from "../support/program-project.js";
-import { buildStockImage } from "../support/stock-image.js";
-import { createUpstreamCertificate, type ServedUpstream, serveUpstream } from "../support/upstream-server.js";
+import { journal, on } from "../support/clusters/control-plane-cluster.js";
+import { eventually, type KubeNode, leftovers, run, summaryOf } from "../support/clusters/demo-project.js";
+import { programProject } from "../support/clusters/program-project.js";
+import { buildStockImage } from "../support/clusters/stock-image.js";
+import { createUpstreamCertificate, type ServedUpstream, serveUpstream } from "../support/fakes/clouds/upstream-server.js";
 
 const name = "e2e-stock";
 const machine = `${name}-cp-a`;

@@ -2,9 +2,9 @@
 // resumes, one etcd member per machine, the smoke test, reboot of everything, nothing left at the end.
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { SmokeReport } from "../../provider/cluster/smoke/result.js";
-import { defaultVersion as version } from "../../provider/mirror/versions.js";
-import { demoProject, eventually, leftovers, run } from "../support/demo-project.js";
+import { defaultVersion as version } from "../../provider/clients/mirror/versions.js";
+import type { SmokeReport } from "../../provider/cluster/health/smoke/result.js";
+import { demoProject, eventually, leftovers, run } from "../support/clusters/demo-project.js";
 
 const name = "e2e-three";
 const project = demoProject(name);

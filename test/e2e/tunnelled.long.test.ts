@@ -5,12 +5,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { imageNames } from "../../provider/mirror/images.js";
-import { componentsOf } from "../../provider/mirror/versions.js";
-import { eventually, leftovers, run } from "../support/demo-project.js";
-import { arrived, dropPods, kernelHasTunnels, type Machine, machinesOf, startTunnels } from "../support/ip-in-ip.js";
-import { kubectlFolder } from "../support/kubectl.js";
-import { must, packTarball, readmeCommands, readmeProgram, type UserProject, userProject } from "../support/user-project.js";
+import { imageNames } from "../../provider/clients/mirror/images.js";
+import { componentsOf } from "../../provider/clients/mirror/versions.js";
+import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
+import { arrived, dropPods, kernelHasTunnels, type Machine, machinesOf, startTunnels } from "../support/clusters/ip-in-ip.js";
+import { must, packTarball, readmeCommands, readmeProgram, type UserProject, userProject } from "../support/clusters/user-project.js";
+import { kubectlFolder } from "../support/programs/kubectl.js";
 
 const name = "e2e-wrapped";
 const temporary = mkdtempSync(join(tmpdir(), "hp-pack-"));

@@ -1,8 +1,8 @@
 // A group whose account has no room for a machine more: its workers go, one or two at a time, and their successors are made then.
 // Pods move off a worker before it goes. One control plane and two workers; the steps build on each other, in order.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { ChangedCluster } from "../support/changed-cluster.js";
-import { run } from "../support/demo-project.js";
+import { ChangedCluster } from "../support/clusters/changed-cluster.js";
+import { run } from "../support/clusters/demo-project.js";
 
 const version = "1.36.3";
 const workers = 2;

@@ -1,10 +1,10 @@
 // One control plane node and one worker of the oldest supported version go to the next minor by plain applies. A
 // single API server is away while its machine is replaced; what is never away is the order of versions.
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { imageNames } from "../../provider/mirror/images.js";
-import { componentsOf } from "../../provider/mirror/versions.js";
-import { ChangedCluster } from "../support/changed-cluster.js";
-import { eventually } from "../support/demo-project.js";
+import { imageNames } from "../../provider/clients/mirror/images.js";
+import { componentsOf } from "../../provider/clients/mirror/versions.js";
+import { ChangedCluster } from "../support/clusters/changed-cluster.js";
+import { eventually } from "../support/clusters/demo-project.js";
 
 const from = "1.35.8";
 const to = "1.36.3";

@@ -1,7 +1,7 @@
 // From one minor to the next on three control planes and two workers, while a client writes and versions are looked at every
 // second: a converge that is killed at a random moment with all that it has started, one plain apply, and a converge to the end.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { ChangedCluster, seeded } from "../support/changed-cluster.js";
+import { ChangedCluster, seeded } from "../support/clusters/changed-cluster.js";
 
 const from = "1.36.3";
 const to = "1.37.2";

@@ -5,9 +5,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type Finished, leftovers } from "../support/demo-project.js";
-import { kubectlFolder } from "../support/kubectl.js";
-import { must, packTarball, readmeCdktfJson, readmeDeploy, smallProgram, type UserProject, userProject } from "../support/user-project.js";
+import { type Finished, leftovers } from "../support/clusters/demo-project.js";
+import {
+  must,
+  packTarball,
+  readmeCdktfJson,
+  readmeDeploy,
+  smallProgram,
+  type UserProject,
+  userProject,
+} from "../support/clusters/user-project.js";
+import { kubectlFolder } from "../support/programs/kubectl.js";
 import { nodeFolder } from "../tools/node-releases.mjs";
 
 const name = "e2e-cdktf";

@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { leftovers, run } from "../support/demo-project.js";
-import { kubectlFolder } from "../support/kubectl.js";
-import { openTofu } from "../support/open-tofu.js";
-import { must, packTarball, readmeCommands, smallProgram, type UserProject, userProject } from "../support/user-project.js";
+import { leftovers, run } from "../support/clusters/demo-project.js";
+import { must, packTarball, readmeCommands, smallProgram, type UserProject, userProject } from "../support/clusters/user-project.js";
+import { kubectlFolder } from "../support/programs/kubectl.js";
+import { openTofu } from "../support/programs/open-tofu.js";
 import { nodeFolder } from "../tools/node-releases.mjs";
 
 const name = "e2e-user";

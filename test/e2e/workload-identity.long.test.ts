@@ -6,8 +6,8 @@ import { createServer } from "node:https";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { componentImages } from "../../constructs/spec/component-images.js";
-import { freePort } from "../support/free-port.js";
-import { createCa, createServer as serverCertificate } from "../support/stand-in/certificates.js";
+import { createCa, createServer as serverCertificate } from "../support/fakes/kube/certificates.js";
+import { freePort } from "../support/harness/free-port.js";
 import { baseProps, workloadCluster } from "./workloads/cluster.js";
 
 const cluster = workloadCluster("e2e-identity");

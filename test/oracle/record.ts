@@ -3,8 +3,8 @@
 // The unit test replays the file, so it runs where there is no Go.
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { askOracle, buildOracle, questionDigest } from "../support/proposal-oracle.js";
-import { vendorCase } from "../support/vendor-cases.js";
+import { vendorCase } from "../support/fixtures/vendor-cases.js";
+import { askOracle, buildOracle, questionDigest } from "../support/programs/proposal-oracle.js";
 
 const many = 400;
 const cases = Array.from({ length: many }, (_, seed) => vendorCase(seed));

@@ -1,6 +1,6 @@
 // Puts the components' images that the tests of CI run into the cache's mirror. Finished ones are found again.
 import { type ComponentName, componentImages } from "../../constructs/spec/component-images.js";
-import { mirrorExtraImages } from "../../provider/mirror/extra-images.js";
+import { mirrorExtraImages } from "../../provider/clients/mirror/extra-images.js";
 
 const used: readonly ComponentName[] = [
   "node",

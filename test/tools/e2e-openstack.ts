@@ -5,16 +5,16 @@ import { once } from "node:events";
 import { copyFileSync, mkdirSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { componentImages } from "../../constructs/spec/component-images.js";
-import { buildMirror, type Progress } from "../../provider/mirror/build.js";
-import { cacheRoot } from "../../provider/mirror/cache.js";
-import { mirrorExtraImages } from "../../provider/mirror/extra-images.js";
-import { componentsOf, defaultVersion } from "../../provider/mirror/versions.js";
+import { buildMirror, type Progress } from "../../provider/clients/mirror/build.js";
+import { cacheRoot } from "../../provider/clients/mirror/cache.js";
+import { mirrorExtraImages } from "../../provider/clients/mirror/extra-images.js";
+import { componentsOf, defaultVersion } from "../../provider/clients/mirror/versions.js";
 import { awsClients } from "../support/aws/clients.js";
+import { packTarball } from "../support/clusters/user-project.js";
 import { cloudScript, gateway, mirrorPort, nextVersion } from "../support/openstack/cloud/control.js";
 import { cloudImages } from "../support/openstack/cloud/images.js";
 import { labMissing } from "../support/openstack/lab.js";
 import { openStackProvider } from "../support/openstack/provider.js";
-import { packTarball } from "../support/user-project.js";
 
 const usage = `usage: npm run e2e:openstack -- [--keep] [--resume] [FILE...] [VITEST_FLAG...]
 

@@ -2,22 +2,22 @@
 import { describe, expect, it } from "vitest";
 import type { VendorResource } from "../../constructs/iaas/resource.js";
 import type { CloudName } from "../../constructs/spec/defaults.js";
-import { evaluateWhole } from "../../provider/managed/evaluate.js";
-import { forecast } from "../../provider/managed/forecast.js";
-import { dependenciesOf, inOrder } from "../../provider/managed/graph.js";
-import { specOf } from "../../provider/managed/handover/bundle.js";
-import { inProcessVendor } from "../../provider/managed/in-process.js";
-import { managedClouds } from "../../provider/managed/input.js";
-import { InventoryWriter } from "../../provider/managed/instance.js";
-import { planAll } from "../../provider/managed/plan.js";
-import { pendingOf, reconcile } from "../../provider/managed/reconcile.js";
-import { refreshAll } from "../../provider/managed/refresh.js";
-import { tracksCluster } from "../../provider/managed/resource-types.js";
+import { evaluateWhole } from "../../provider/composite/evaluate.js";
+import { forecast } from "../../provider/composite/forecast.js";
+import { dependenciesOf, inOrder } from "../../provider/composite/graph.js";
+import { specOf } from "../../provider/composite/handover/bundle.js";
+import { inProcessVendor } from "../../provider/composite/in-process.js";
+import { managedClouds } from "../../provider/composite/input.js";
+import { InventoryWriter } from "../../provider/composite/instance.js";
+import { planAll } from "../../provider/composite/plan.js";
+import { pendingOf, reconcile } from "../../provider/composite/reconcile.js";
+import { refreshAll } from "../../provider/composite/refresh.js";
+import { tracksCluster } from "../../provider/composite/resource-types.js";
 import { providerWithoutMachines } from "../bench/growth/provider.js";
 import { clustersOf, shapeOf } from "../bench/growth/shape.js";
-import { superlinearCalls } from "../support/call-counts.js";
-import { inputOf } from "../support/cloud-specs.js";
-import { testContext } from "../support/context.js";
+import { superlinearCalls } from "../support/checks/call-counts.js";
+import { inputOf } from "../support/fixtures/cloud-specs.js";
+import { testContext } from "../support/fixtures/context.js";
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, n) => n);
 

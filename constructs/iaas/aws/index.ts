@@ -29,6 +29,13 @@ const mappingOf = (vendor: Vendor): Mapping => {
   const shared = [securityGroups(vendor), spread, identity(vendor), issuerResources];
   return {
     name: vendor.name,
+    billing: {
+      rootDisk: "always",
+      diskType: vendor.diskType,
+      // A control plane node's address is an aws_eip.
+      hasAddress: (spec, role) => role === "worker" && spec.vpc_config.egress === "public",
+      pricedTypes: { aws_lb: "balancers", aws_eip: "addresses", aws_nat_gateway: "nat_gateways" },
+    },
     limits: {
       userDataBytes: 16_384,
       userDataEncoding: "gzip_base64",

@@ -3,7 +3,7 @@
 import { type Policy, partitionOf } from "./policies.js";
 
 const clusterTag = "honest-paas.dev/cluster";
-/** Only the manager sets it, and only at launch (provider/clouds/machines/ec2-launch.ts). */
+/** Only the manager sets it, and only at launch (provider/clouds/aws/ec2-launch.ts). */
 const elasticTag = "honest-paas.dev/elastic";
 
 type Statement = Policy["Statement"][number];

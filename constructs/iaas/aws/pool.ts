@@ -1,4 +1,4 @@
-// What the manager needs to launch an elastic machine that equals a worker of machine.ts. provider/clouds/machines/ec2-launch.ts reads it.
+// What the manager needs to launch an elastic machine that equals a worker of machine.ts. provider/clouds/aws/ec2-launch.ts reads it.
 import type { MachinePool, PoolZone } from "../../blueprint/pool.js";
 import { inName } from "../../spec/rules/names.js";
 import type { Context, MappedPool } from "../mapping.js";

@@ -2,14 +2,10 @@
 // counted from the mapping's resources, so that a second load balancer or NAT gateway cannot be overlooked.
 import { build } from "../../blueprint/build.js";
 import { rootDiskGib } from "../../blueprint/machine.js";
-import { type CloudName, cloudOf } from "../../spec/defaults.js";
 import type { ClusterSpec, NodeGroupSpec } from "../../spec/gen/spec.js";
-import { awsVendor, k2Vendor } from "../aws/vendor.js";
-import { hasPublicInterface } from "../hcloud/settings.js";
 import { mapCluster } from "../map.js";
-import { mappingOf } from "../registry.js";
-
-export type FlatPrice = "balancers" | "addresses" | "nat_gateways";
+import { mappingOf, mappings } from "../registry.js";
+import { type Billing, type FlatPrice, plainBilling } from "./billing.js";
 
 /** A quantity of something that has one price. `price` is the field of `pricing`, and `type` the key in it. */
 export type Charge =
@@ -17,49 +13,10 @@ export type Charge =
   | { readonly price: "machines" | "spot_machines"; readonly type: string; readonly count: number }
   | { readonly price: "disks"; readonly type: string; readonly count: number };
 
-interface Billing {
-  /** Whether a root disk is a volume: "sized" if only one with a configured size is. */
-  readonly rootDisk: "included" | "sized" | "always";
-  /** The type of a volume for which the spec names none. */
-  readonly diskType: string;
-  /** Whether a machine gets a public IPv4 address that is not a resource of its own. */
-  readonly hasAddress: (spec: ClusterSpec, role: "control-plane" | "worker") => boolean;
-}
+/** The resource types that have one price each, on all clouds. */
+export const pricedTypes: Billing["pricedTypes"] = Object.assign({}, ...Object.values(mappings).map(({ billing }) => billing?.pricedTypes));
 
-/** The key of `pricing.disks` on a cloud whose default volume type has no name that honest-paas knows. */
-const unnamed = "default";
-const plain: Billing = { rootDisk: "included", diskType: unnamed, hasAddress: () => false };
-const ec2 = (diskType: string): Billing => ({
-  rootDisk: "always",
-  diskType,
-  // A control plane node's address is an aws_eip.
-  hasAddress: (spec, role) => role === "worker" && spec.vpc_config.egress === "public",
-});
-
-const billing: Readonly<Partial<Record<CloudName, Billing>>> = {
-  aws: ec2(awsVendor.diskType),
-  k2: ec2(k2Vendor.diskType),
-  kubevirt: { ...plain, rootDisk: "always" },
-  openstack: { ...plain, rootDisk: "sized" },
-  // Includes the addresses that are hcloud_primary_ip resources.
-  hcloud: { ...plain, hasAddress: hasPublicInterface },
-};
-
-/** The resource types that have one price each. */
-export const pricedTypes: Readonly<Record<string, FlatPrice>> = {
-  aws_lb: "balancers",
-  aws_eip: "addresses",
-  aws_nat_gateway: "nat_gateways",
-  hcloud_load_balancer: "balancers",
-  honest_local_balancer: "balancers",
-  "kubernetes_manifest OvnEip": "addresses",
-  "kubernetes_manifest SwitchLBRule": "balancers",
-  openstack_lb_loadbalancer_v2: "balancers",
-  openstack_networking_floatingip_v2: "addresses",
-  openstack_networking_router_v2: "nat_gateways",
-};
-
-const billingOf = (spec: ClusterSpec): Billing => billing[cloudOf(spec.iaas)] ?? plain;
+const billingOf = (spec: ClusterSpec): Billing => mappingOf(spec).billing ?? plainBilling;
 
 type Pool = Pick<NodeGroupSpec, "disk_size" | "extra_disks">;
 

@@ -1,4 +1,4 @@
-// What the manager needs to create an elastic server that equals a worker of machine.ts. provider/clouds/machines/hcloud.ts reads it.
+// What the manager needs to create an elastic server that equals a worker of machine.ts. provider/clouds/hcloud/machines.ts reads it.
 import type { MachinePool, PoolZone } from "../../blueprint/pool.js";
 import { computed, holdsReference } from "../../spec/reference.js";
 import type { Context, MappedPool } from "../mapping.js";

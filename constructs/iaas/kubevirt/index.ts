@@ -1,4 +1,5 @@
 // The KubeVirt mapping: virtual machines in a namespace of another Kubernetes cluster, on a Kube-OVN network.
+import { plainBilling } from "../cost/billing.js";
 import type { Mapping } from "../mapping.js";
 import { present, ref } from "../resource.js";
 import { mapBalancer } from "./balancer.js";
@@ -10,6 +11,11 @@ import { settings } from "./objects.js";
 
 export const kubevirt: Mapping = {
   name: "kubevirt",
+  billing: {
+    ...plainBilling,
+    rootDisk: "always",
+    pricedTypes: { "kubernetes_manifest OvnEip": "addresses", "kubernetes_manifest SwitchLBRule": "balancers" },
+  },
   limits: {
     // the size of a Secret
     userDataBytes: 1_048_576,

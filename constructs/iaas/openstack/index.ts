@@ -1,6 +1,7 @@
 // The OpenStack mapping: Nova, Neutron, Cinder and Octavia. docs/clouds/openstack.md describes the resources and the reasons.
 
 import type { Block } from "../../blueprint/block.js";
+import { plainBilling } from "../cost/billing.js";
 import type { Mapping } from "../mapping.js";
 import { missingPoolCredentials } from "../pool-template.js";
 import { present, ref } from "../resource.js";
@@ -15,6 +16,15 @@ import { openstackQuotas } from "./quotas.js";
 
 export const openstack: Mapping = {
   name: "openstack",
+  billing: {
+    ...plainBilling,
+    rootDisk: "sized",
+    pricedTypes: {
+      openstack_lb_loadbalancer_v2: "balancers",
+      openstack_networking_floatingip_v2: "addresses",
+      openstack_networking_router_v2: "nat_gateways",
+    },
+  },
   limits: {
     // Nova's column holds 65535 characters of base64
     userDataBytes: 49_149,

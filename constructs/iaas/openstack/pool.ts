@@ -1,4 +1,4 @@
-// What the manager needs to create an elastic server that equals a worker of machine.ts. provider/clouds/machines/openstack.ts reads it.
+// What the manager needs to create an elastic server that equals a worker of machine.ts. provider/clouds/openstack/machines.ts reads it.
 import type { MachinePool } from "../../blueprint/pool.js";
 import type { Context, MappedPool } from "../mapping.js";
 import { byZone, joinedIds, picked } from "../pool-template.js";

@@ -1,6 +1,6 @@
 // Identifies the resources that a rolling update is expected to replace. A machine is recognized by its reference to user-data, not by its
 // type, so that a database that the cloud also calls an "instance" is never mistaken for one.
-import { bootType, localMachineType, nodeType } from "../../managed/resource-types.js";
+import { bootType, localMachineType, nodeType } from "../../composite/resource-types.js";
 
 interface ConfiguredResource {
   readonly address: string;

@@ -1,7 +1,7 @@
 // The loop of converge: plan, show, confirm, apply, repeat. Terraform, the user and the clock are injected.
 import type { Clock } from "../../base/clock.js";
-import { afterWait, type History, noHistory } from "../../managed/decide.js";
-import type { WaitReason } from "../../managed/wait-reason.js";
+import { afterWait, type History, noHistory } from "../../composite/decide.js";
+import type { WaitReason } from "../../composite/wait-reason.js";
 import type { ConvergeEvent, Result } from "./event.js";
 import { afterPlanApplied, isRefusal, nextStep, type Rules } from "./next-step.js";
 import { type PlanView, unexpected } from "./plan-view.js";

@@ -1,6 +1,6 @@
-// The next step of converge: the shared decision of provider/managed, plus confirmations and messages. Pure.
-import { afterApply, decide, type History, type Limits, type StopReason } from "../../managed/decide.js";
-import { describeReasons, type WaitReason } from "../../managed/wait-reason.js";
+// The next step of converge: the shared decision of provider/composite, plus confirmations and messages. Pure.
+import { afterApply, decide, type History, type Limits, type StopReason } from "../../composite/decide.js";
+import { describeReasons, type WaitReason } from "../../composite/wait-reason.js";
 import { type Change, fingerprint, isEmpty, type PlanView, unexpected } from "./plan-view.js";
 
 export interface Rules {

@@ -1,7 +1,7 @@
 // Summarizes a saved plan (`terraform show -json`) for a rolling update. Pure. The summary holds only names and counts, because
 // the plan itself contains private keys.
-import { ownDesiredRevision } from "../../cluster/rollout/roster.js";
-import { bootType, hostedControlPlaneType, nodeType, poolType } from "../../managed/resource-types.js";
+import { ownDesiredRevision } from "../../cluster/lifecycle/rollout/roster.js";
+import { bootType, hostedControlPlaneType, nodeType, poolType } from "../../composite/resource-types.js";
 import { expectedRolls, isExpected, type PlanConfiguration } from "./expected.js";
 
 export type Action = "create" | "update" | "delete" | "replace" | "forget";

@@ -4,7 +4,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { withLock } from "../../base/lock.js";
-import { waitReasons } from "../../managed/wait-reason.js";
+import { waitReasons } from "../../composite/wait-reason.js";
 import { terraformEnvironment } from "../../terraform/runner/environment.js";
 import { awaitOrphan, type RunFiles, terraform } from "../../terraform/runner/terraform.js";
 import { dataFolder } from "../../terraform/runner/workspace.js";

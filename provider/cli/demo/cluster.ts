@@ -1,11 +1,11 @@
 // Waits for the demo's cluster through the Kubernetes API, with the credentials from the state.
 import { type Clock, systemClock } from "../../base/clock.js";
 import { UserError } from "../../base/user-error.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import type { KubeObject } from "../../clients/kube/object.js";
+import { describeFailure } from "../../clients/kube/outcome.js";
 import { chooseCluster, clustersIn } from "../../cluster/access/access.js";
 import { clientOf } from "../../cluster/access/client.js";
-import type { KubeClient } from "../../kube/client.js";
-import type { KubeObject } from "../../kube/object.js";
-import { describeFailure } from "../../kube/outcome.js";
 import { pullState } from "../state.js";
 import { describeNode, pressuresOf } from "./problems.js";
 import { nodeCount, type Settings } from "./settings.js";

@@ -1,9 +1,9 @@
 // honest-paas demo: creates or deletes a local cluster.
 
+import { withLock } from "../../clients/mirror/cache.js";
+import { supportedVersions } from "../../clients/mirror/versions.js";
 import { formatBytes } from "../../clouds/local/free-space.js";
-import { sizes } from "../../cluster/local/disk-space.js";
-import { withLock } from "../../mirror/cache.js";
-import { supportedVersions } from "../../mirror/versions.js";
+import { sizes } from "../../cluster/health/local/disk-space.js";
 import type { Command, Flag, FlagValues, Io } from "../command.js";
 import { has } from "../command.js";
 import { createDemo } from "./create.js";

@@ -2,8 +2,8 @@
 // order. Then any Docker object that still has the cluster's label is removed.
 import { existsSync, readdirSync, rmdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import { pruneCredentials } from "../../cluster/access/credential-cache.js";
-import { withTimeLimit } from "../../kube/time-limit.js";
 import { findTerraform } from "../../terraform/runner/find.js";
 import { localStatePath } from "../../terraform/runner/state-path.js";
 import { stopOrphan, terraform } from "../../terraform/runner/terraform.js";

@@ -1,7 +1,7 @@
 // Deploys the test workload while Terraform still waits for the cluster's DNS, so that both start at the same time.
 import { type Clock, systemClock } from "../../base/clock.js";
-import type { KubeClient } from "../../kube/client.js";
-import { systemNamespace } from "../../kube/object.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import { systemNamespace } from "../../clients/kube/object.js";
 import { manifests } from "./workload.js";
 
 const intervalMs = 300;

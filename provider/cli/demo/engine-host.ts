@@ -1,4 +1,4 @@
-import { type EngineHost, findEngineHost } from "../../cluster/local/engine-host.js";
+import { type EngineHost, findEngineHost } from "../../cluster/health/local/engine-host.js";
 import type { Io } from "../command.js";
 
 /** The provider does not read Docker contexts, so Terraform gets the context's engine in DOCKER_HOST. */

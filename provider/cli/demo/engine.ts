@@ -4,10 +4,10 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, write
 import { dirname, join } from "node:path";
 import { type Clock, systemClock } from "../../base/clock.js";
 import { UserError } from "../../base/user-error.js";
+import { cacheRoot } from "../../clients/mirror/cache.js";
 import { createEngine, defaultHost, type Engine, type Probe } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
-import { findEngineHost } from "../../cluster/local/engine-host.js";
-import { cacheRoot } from "../../mirror/cache.js";
+import { findEngineHost } from "../../cluster/health/local/engine-host.js";
 import { onPath } from "../../terraform/runner/find.js";
 import { type Host, installPackages, run } from "./host.js";
 

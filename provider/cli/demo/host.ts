@@ -2,9 +2,9 @@
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { UserError } from "../../base/user-error.js";
+import { hostArchitecture } from "../../clients/mirror/artefact.js";
+import { buildTools, isInstalled } from "../../clients/mirror/tools.js";
 import type { Probe } from "../../clouds/local/engine.js";
-import { hostArchitecture } from "../../mirror/artefact.js";
-import { buildTools, isInstalled } from "../../mirror/tools.js";
 
 export interface Host {
   /** Whether packages may be installed: as root on Debian or Ubuntu, without --no-install. */

@@ -1,13 +1,13 @@
 // A kubectl that runs on this computer. The mirror holds only Linux binaries, which are for the machines.
 import { chmod, mkdir, rm, symlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { hostArchitecture } from "../../mirror/artefact.js";
-import { mirroredBinary } from "../../mirror/build.js";
-import { matchesChecksum, withLock, writeChecksum } from "../../mirror/cache.js";
-import { download, fetchText } from "../../mirror/download.js";
-import { createFetcher, UpstreamFailed } from "../../mirror/fetcher.js";
-import { findChecksum } from "../../mirror/upstream.js";
-import type { Components } from "../../mirror/versions.js";
+import { hostArchitecture } from "../../clients/mirror/artefact.js";
+import { mirroredBinary } from "../../clients/mirror/build.js";
+import { matchesChecksum, withLock, writeChecksum } from "../../clients/mirror/cache.js";
+import { download, fetchText } from "../../clients/mirror/download.js";
+import { createFetcher, UpstreamFailed } from "../../clients/mirror/fetcher.js";
+import { findChecksum } from "../../clients/mirror/upstream.js";
+import type { Components } from "../../clients/mirror/versions.js";
 
 export interface KubectlOptions {
   readonly components: Components;

@@ -5,7 +5,7 @@ import type { Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import { machineConsole } from "../../clouds/local/logs.js";
 import { type Inspected, machinesOf } from "../../clouds/local/machine-find.js";
-import { lastLines, type Marker, markerFile, readMarker } from "../../cluster/local/boot-output.js";
+import { lastLines, type Marker, markerFile, readMarker } from "../../cluster/health/local/boot-output.js";
 
 /** What is wrong with the machine, or undefined if it has booted and is running. */
 export function describeMachine(

@@ -1,5 +1,5 @@
 // Forwards the messages of a build's progress events and ignores the counters.
-import type { Progress } from "../../mirror/build.js";
+import type { Progress } from "../../clients/mirror/build.js";
 
 export const readProgress =
   (note: (line: string) => void) =>

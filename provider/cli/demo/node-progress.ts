@@ -1,11 +1,11 @@
 // Shows the state of each node while Terraform applies.
 import { readFile } from "node:fs/promises";
 import { type Clock, systemClock } from "../../base/clock.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import type { KubeObject } from "../../clients/kube/object.js";
 import { clustersIn } from "../../cluster/access/access.js";
 import { clientOf } from "../../cluster/access/client.js";
-import type { NodePhase, PhaseReader } from "../../cluster/local/node-phases.js";
-import type { KubeClient } from "../../kube/client.js";
-import type { KubeObject } from "../../kube/object.js";
+import type { NodePhase, PhaseReader } from "../../cluster/health/local/node-phases.js";
 import type { State } from "../../terraform/runner/state.js";
 import type { Stage } from "./stages.js";
 

@@ -1,7 +1,8 @@
 // Describes why nodes and pods are not ready, from their conditions, container states and events.
 // Pure. The demo shows these lines when a wait times out.
-import { isControlPlane, isUnschedulable, readiness } from "../../cluster/facts/node-status.js";
-import type { KubeObject } from "../../kube/object.js";
+
+import type { KubeObject } from "../../clients/kube/object.js";
+import { isControlPlane, isUnschedulable, readiness } from "../../cluster/lifecycle/facts/node-status.js";
 
 interface Condition {
   readonly type: string;

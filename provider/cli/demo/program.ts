@@ -1,7 +1,7 @@
 // Finds Terraform or OpenTofu for the demo, or builds OpenTofu from its Go module.
 
 import { UserError } from "../../base/user-error.js";
-import { buildOpenTofu, openTofuVersion } from "../../mirror/open-tofu.js";
+import { buildOpenTofu, openTofuVersion } from "../../clients/mirror/open-tofu.js";
 import { findTerraform, installHint, minimumVersion, onPath, type Program } from "../../terraform/runner/find.js";
 
 export async function ensureTerraform(

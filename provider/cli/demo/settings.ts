@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { kubernetesVersion } from "../../../constructs/spec/spellings.js";
 import { UserError } from "../../base/user-error.js";
-import { componentsOf, defaultVersion, supportedVersions } from "../../mirror/versions.js";
+import { componentsOf, defaultVersion, supportedVersions } from "../../clients/mirror/versions.js";
 import { type FlagValues, first, has, wholeNumber } from "../command.js";
 
 export interface Settings {

@@ -1,9 +1,9 @@
 // Messages about missing disk space.
 import { tmpdir } from "node:os";
 import { UserError } from "../../base/user-error.js";
+import { cacheRoot } from "../../clients/mirror/cache.js";
 import { formatBytes, freeAt } from "../../clouds/local/free-space.js";
-import { goCache, type Need, sizes } from "../../cluster/local/disk-space.js";
-import { cacheRoot } from "../../mirror/cache.js";
+import { goCache, type Need, sizes } from "../../cluster/health/local/disk-space.js";
 
 /** One sentence for each file system with too little free space. */
 export function shortages(needs: readonly Need[]): readonly string[] {

@@ -2,9 +2,9 @@
 // other node responds.
 import { type Clock, systemClock } from "../../base/clock.js";
 import { UserError } from "../../base/user-error.js";
-import type { KubeClient } from "../../kube/client.js";
-import type { KubeObject } from "../../kube/object.js";
-import { describeFailure, type Outcome } from "../../kube/outcome.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import type { KubeObject } from "../../clients/kube/object.js";
+import { describeFailure, type Outcome } from "../../clients/kube/outcome.js";
 import { nodeProblems, poll } from "./cluster.js";
 import { describeDeployment, describePod } from "./problems.js";
 

@@ -1,5 +1,5 @@
 // Findings as text, most likely first. Pure.
-import type { Evidence, Finding } from "../../cluster/diagnosis/evidence.js";
+import type { Evidence, Finding } from "../../cluster/health/diagnosis/evidence.js";
 
 const titles: Readonly<Record<Finding["cause"], string>> = {
   endpoint: "endpoint",

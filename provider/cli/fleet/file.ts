@@ -4,9 +4,9 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 import { parseDocument } from "yaml";
 import { toMilliseconds } from "../../../constructs/spec/duration.js";
 import { UserError } from "../../base/user-error.js";
-import { isRecord } from "../../kube/object.js";
+import { isRecord } from "../../clients/kube/object.js";
+import { defaultRolloutPolicy, type RolloutPolicy } from "../../fleet/waves.js";
 import { containsStack, stackFolder } from "../../terraform/runner/state.js";
-import { defaultRolloutPolicy, type RolloutPolicy } from "../../waves/planner.js";
 import { type Flag, type FlagValues, first, type Io } from "../command.js";
 import { readTextFile } from "../text-file.js";
 

@@ -1,7 +1,7 @@
 // The loop of fleet rollout: observe, ask the wave planner, act. Terraform, the clusters and the clock are injected.
 import type { Clock } from "../../base/clock.js";
 import { inParallel } from "../../base/parallel.js";
-import { nextRolloutStep, planWaves, type RolloutCluster, type RolloutPolicy, type RolloutStep, type Wave } from "../../waves/planner.js";
+import { nextRolloutStep, planWaves, type RolloutCluster, type RolloutPolicy, type RolloutStep, type Wave } from "../../fleet/waves.js";
 
 export type UpdateResult =
   | { readonly kind: "updated" }

@@ -2,8 +2,8 @@
 import { systemClock } from "../../base/clock.js";
 import { inParallel } from "../../base/parallel.js";
 import { UserError } from "../../base/user-error.js";
-import { list } from "../../cluster/rollout/name-list.js";
-import { table } from "../../cluster/status/format.js";
+import { table } from "../../cluster/health/status/format.js";
+import { list } from "../../cluster/lifecycle/rollout/name-list.js";
 import { type Command, type FlagValues, has, type Io } from "../command.js";
 import { type Fleet, type FleetStack, fleetFlag, readFleet } from "./file.js";
 import { type RolloutEvent, rollOut, wavesEvent } from "./rollout-loop.js";

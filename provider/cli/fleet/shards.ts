@@ -3,10 +3,10 @@
 import { canonicalCertificates, canonicalPrivateKey } from "../../../constructs/spec/content/pem.js";
 import { inParallel } from "../../base/parallel.js";
 import { UserError } from "../../base/user-error.js";
+import type { KubeClient } from "../../clients/kube/client.js";
 import { clientOf } from "../../cluster/access/client.js";
-import { record, string } from "../../cluster/facts/node-status.js";
-import { type ShardSurvey, surveyShard } from "../../cluster/fleet/survey.js";
-import type { KubeClient } from "../../kube/client.js";
+import { type ShardSurvey, surveyShard } from "../../cluster/hosted/shard/survey.js";
+import { record, string } from "../../cluster/lifecycle/facts/node-status.js";
 import type { State } from "../../terraform/runner/state.js";
 import type { Io } from "../command.js";
 import { pullState } from "../state.js";

@@ -1,7 +1,8 @@
 // honest-paas fleet status: shards and their clusters, as the management clusters see them.
-import { roomOf } from "../../cluster/fleet/room.js";
-import type { ShardSurvey } from "../../cluster/fleet/survey.js";
-import { table } from "../../cluster/status/format.js";
+
+import { table } from "../../cluster/health/status/format.js";
+import { roomOf } from "../../cluster/hosted/shard/room.js";
+import type { ShardSurvey } from "../../cluster/hosted/shard/survey.js";
 import { type Command, type FlagValues, has, type Io } from "../command.js";
 import { fleetFlag, readFleet } from "./file.js";
 import { shardsIn, surveyShards } from "./shards.js";

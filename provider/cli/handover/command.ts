@@ -2,13 +2,13 @@
 import { existsSync, mkdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { UserError } from "../../base/user-error.js";
-import { type Found, fromConstructs } from "../../managed/handover/from-constructs.js";
-import { checkpointOwners, fromManaged, hasManaged } from "../../managed/handover/from-managed.js";
-import { interruptedApplies } from "../../managed/handover/interrupted.js";
-import { passphraseFileVariable, passphraseFrom, passphraseVariable } from "../../managed/handover/passphrase.js";
-import { HandoverFailed } from "../../managed/handover/problem.js";
-import { parseStack, type StackJson } from "../../managed/handover/stack.js";
-import { noState, parseState, type StateFile } from "../../managed/handover/state-file.js";
+import { type Found, fromConstructs } from "../../composite/handover/from-constructs.js";
+import { checkpointOwners, fromManaged, hasManaged } from "../../composite/handover/from-managed.js";
+import { interruptedApplies } from "../../composite/handover/interrupted.js";
+import { passphraseFileVariable, passphraseFrom, passphraseVariable } from "../../composite/handover/passphrase.js";
+import { HandoverFailed } from "../../composite/handover/problem.js";
+import { parseStack, type StackJson } from "../../composite/handover/stack.js";
+import { noState, parseState, type StateFile } from "../../composite/handover/state-file.js";
 import { findTerraform, type Program } from "../../terraform/runner/find.js";
 import { initializedBy, pullStateText, stackFolder } from "../../terraform/runner/state.js";
 import { version } from "../../version.js";
@@ -95,8 +95,8 @@ export function stackAt(folder: string): { readonly json: StackJson; readonly pa
 }
 
 async function writeAll(out: string, found: Found, io: Io, program: Program | undefined): Promise<void> {
-  const { encryptBundle, writeNew } = await import("../../managed/handover/file.js");
-  const { constructsProgram, managedConfiguration, removedBlocks } = await import("../../managed/handover/configuration.js");
+  const { encryptBundle, writeNew } = await import("../../composite/handover/file.js");
+  const { constructsProgram, managedConfiguration, removedBlocks } = await import("../../composite/handover/configuration.js");
   const passphrase = passphraseFrom(io.env);
   const { cluster, input, groups, objects } = found;
   const file = `${cluster}.bundle`;

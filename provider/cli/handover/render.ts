@@ -1,7 +1,7 @@
 // The output of handover: the list of objects and the next steps.
 import { shellWord } from "../../base/shell.js";
-import { labelOf } from "../../managed/handover/configuration.js";
-import type { Found } from "../../managed/handover/from-constructs.js";
+import { labelOf } from "../../composite/handover/configuration.js";
+import type { Found } from "../../composite/handover/from-constructs.js";
 
 export function listing({ from, cluster, groups, objects, removed, left, outputs }: Found): string {
   const names = Object.entries(objects).sort(([a], [b]) => (a < b ? -1 : 1));

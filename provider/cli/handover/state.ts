@@ -3,8 +3,8 @@ import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
 import { shellWord } from "../../base/shell.js";
 import { UserError } from "../../base/user-error.js";
-import { passphraseFrom } from "../../managed/handover/passphrase.js";
-import { toState } from "../../managed/handover/to-state.js";
+import { passphraseFrom } from "../../composite/handover/passphrase.js";
+import { toState } from "../../composite/handover/to-state.js";
 import { findTerraform, installHint } from "../../terraform/runner/find.js";
 import { initializedBy } from "../../terraform/runner/state.js";
 import { type Command, type FlagValues, first } from "../command.js";
@@ -27,7 +27,7 @@ export const handoverState: Command = {
   async run(flags, io) {
     const bundleFile = needed(flags, "bundle");
     const out = needed(flags, "out");
-    const { readBundle, writeNew } = await import("../../managed/handover/file.js");
+    const { readBundle, writeNew } = await import("../../composite/handover/file.js");
     const { folder, state } = await stateFrom(flags, io);
     const { json, path } = stackAt(folder);
     const { program, rejected } = await findTerraform(io.env, initializedBy(folder));

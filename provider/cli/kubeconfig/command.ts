@@ -35,7 +35,7 @@ async function readRequest(flags: FlagValues, io: Io, ttl: string): Promise<Cred
 }
 
 async function issueCertificate({ access, user, groups, minutes }: CredentialRequest): Promise<KeyEntry> {
-  const { issueClient } = await import("../../pki/issue.js");
+  const { issueClient } = await import("../../clients/pki/issue.js");
   return issueClient({ caCert: access.clientCaCert, caKey: access.clientCaKey, commonName: user, organizations: [...groups], minutes });
 }
 

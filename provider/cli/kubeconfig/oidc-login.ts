@@ -4,8 +4,8 @@ import { createServer } from "node:http";
 import * as oidc from "openid-client";
 import { EnvHttpProxyAgent, fetch, type RequestInit } from "undici";
 import { UserError } from "../../base/user-error.js";
+import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import type { Tokens } from "../../cluster/access/oidc-cache.js";
-import { withTimeLimit } from "../../kube/time-limit.js";
 
 export interface Login {
   readonly issuer: string;

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { EnvHttpProxyAgent, fetch } from "undici";
 import { UserError } from "../../base/user-error.js";
-import { withTimeLimit } from "../../kube/time-limit.js";
+import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import type { Person } from "../kubeconfig/oidc-login.js";
 
 export interface Target {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { defaultVersion } from "../../../constructs/spec/version.js";
 import { isAlive } from "../../base/lock.js";
 import { UserError } from "../../base/user-error.js";
-import { machineImageTag } from "../../mirror/machine-image.js";
+import { machineImageTag } from "../../clients/mirror/machine-image.js";
 import type { Run } from "../../service/run/port.js";
 import { terraformRun } from "../../service/run/terraform.js";
 import { oldestPostgres } from "../../service/store/postgres-programs.js";

@@ -1,5 +1,5 @@
 // The results of a smoke test as text. Pure.
-import { type CheckResult, checkNames, type Problem, type SmokeReport } from "../../cluster/smoke/result.js";
+import { type CheckResult, checkNames, type Problem, type SmokeReport } from "../../cluster/health/smoke/result.js";
 
 const labels = { passed: "PASS", failed: "FAIL", skipped: "SKIP" } as const;
 const nameWidth = Math.max(...checkNames.map((name) => name.length));

@@ -3,10 +3,10 @@ import { isIP } from "node:net";
 import { toMilliseconds } from "../../../constructs/spec/duration.js";
 import { choice } from "../../../constructs/spec/spellings.js";
 import { UserError } from "../../base/user-error.js";
-import { defaultTimeoutMs, limitsOf } from "../../cluster/smoke/limits.js";
-import { defaultMaxNodes } from "../../cluster/smoke/nodes.js";
-import { type CheckName, checkNames } from "../../cluster/smoke/result.js";
-import type { SmokeOptions } from "../../cluster/smoke/run.js";
+import { defaultTimeoutMs, limitsOf } from "../../cluster/health/smoke/limits.js";
+import { defaultMaxNodes } from "../../cluster/health/smoke/nodes.js";
+import { type CheckName, checkNames } from "../../cluster/health/smoke/result.js";
+import type { SmokeOptions } from "../../cluster/health/smoke/run.js";
 import type { State } from "../../terraform/runner/state.js";
 import { type FlagValues, first, has, wholeNumber } from "../command.js";
 

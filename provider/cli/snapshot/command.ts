@@ -1,9 +1,9 @@
 // honest-paas snapshot list and verify.
 import { UserError } from "../../base/user-error.js";
-import { listSnapshots } from "../../cluster/snapshots/read-list.js";
-import { selectSnapshot } from "../../cluster/snapshots/select.js";
-import { passphraseVariable } from "../../cluster/snapshots/target.js";
-import { downloadAndVerify } from "../../cluster/snapshots/verify.js";
+import { listSnapshots } from "../../cluster/backup/read-list.js";
+import { selectSnapshot } from "../../cluster/backup/select.js";
+import { passphraseVariable } from "../../cluster/backup/target.js";
+import { downloadAndVerify } from "../../cluster/backup/verify.js";
 import { type Command, type Flag, type FlagValues, first, has, type Io } from "../command.js";
 import { listText } from "./render.js";
 import { clusterFrom, credentialsHelp, requireTarget, targetFlags, targetFrom } from "./target-flags.js";

@@ -1,6 +1,6 @@
 // The text output of honest-paas snapshot list.
-import type { SnapshotList } from "../../cluster/snapshots/list.js";
-import { table } from "../../cluster/status/format.js";
+import type { SnapshotList } from "../../cluster/backup/list.js";
+import { table } from "../../cluster/health/status/format.js";
 
 export function listText({ disks, target, snapshots }: SnapshotList): string {
   const rows = snapshots.map((one) => [

@@ -3,9 +3,9 @@
 import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
 import { UserError } from "../../base/user-error.js";
-import { fileSource, nextNumber, type RestoreSource, targetSource } from "../../cluster/snapshots/restore.js";
-import { type ClusterSource, passphraseVariable } from "../../cluster/snapshots/target.js";
-import { timeOf } from "../../cluster/status/format.js";
+import { fileSource, nextNumber, type RestoreSource, targetSource } from "../../cluster/backup/restore.js";
+import { type ClusterSource, passphraseVariable } from "../../cluster/backup/target.js";
+import { timeOf } from "../../cluster/health/status/format.js";
 import type { State } from "../../terraform/runner/state.js";
 import { type Command, durationIn, type FlagValues, first, type Io, wholeNumber } from "../command.js";
 import { clusterFrom, credentialsHelp, requireTarget, stateFrom, targetFlags } from "./target-flags.js";

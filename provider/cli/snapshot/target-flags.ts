@@ -12,7 +12,7 @@ import {
   secretVariables,
   targetInState,
   tokenVariables,
-} from "../../cluster/snapshots/target.js";
+} from "../../cluster/backup/target.js";
 import { type State, stackFolder } from "../../terraform/runner/state.js";
 import { type Flag, type FlagValues, first, type Io } from "../command.js";
 import { pullState } from "../state.js";

@@ -2,8 +2,8 @@
 import { resolve } from "node:path";
 import { type Clock, systemClock } from "../../base/clock.js";
 import { chooseCluster, clustersIn } from "../../cluster/access/access.js";
-import { readStatus } from "../../cluster/status/read.js";
-import type { StatusReport } from "../../cluster/status/shape.js";
+import { readStatus } from "../../cluster/health/status/read.js";
+import type { StatusReport } from "../../cluster/health/status/shape.js";
 import { stackFolder } from "../../terraform/runner/state.js";
 import { type Command, type FlagValues, first, has, type Io } from "../command.js";
 import { pullState } from "../state.js";

@@ -1,17 +1,17 @@
 // The report as aligned text. Pure.
 
 import { isChartCni } from "../../../constructs/spec/pod-networks.js";
-import { isAhead } from "../../cluster/rollout/snapshots.js";
-import { addonTable } from "../../cluster/status/addons.js";
-import { apiServerTable } from "../../cluster/status/api-servers.js";
-import { poolTable } from "../../cluster/status/autoscaling.js";
-import type { AvailabilityReport, SpanReport } from "../../cluster/status/availability.js";
-import { costText } from "../../cluster/status/cost.js";
-import { ago, short, span, table } from "../../cluster/status/format.js";
-import { gpuTable } from "../../cluster/status/gpus.js";
-import { cloudTables } from "../../cluster/status/integration.js";
-import type { StatusReport } from "../../cluster/status/shape.js";
-import type { SnapshotsReport } from "../../cluster/status/snapshots.js";
+import { addonTable } from "../../cluster/health/status/addons.js";
+import { apiServerTable } from "../../cluster/health/status/api-servers.js";
+import { poolTable } from "../../cluster/health/status/autoscaling.js";
+import type { AvailabilityReport, SpanReport } from "../../cluster/health/status/availability.js";
+import { costText } from "../../cluster/health/status/cost.js";
+import { ago, short, span, table } from "../../cluster/health/status/format.js";
+import { gpuTable } from "../../cluster/health/status/gpus.js";
+import { cloudTables } from "../../cluster/health/status/integration.js";
+import type { StatusReport } from "../../cluster/health/status/shape.js";
+import type { SnapshotsReport } from "../../cluster/health/status/snapshots.js";
+import { isAhead } from "../../cluster/lifecycle/rollout/snapshots.js";
 
 const memberStates = { dead: "UNREACHABLE", disputed: "DISPUTED", learner: "LEARNER", absent: "ABSENT" } as const;
 

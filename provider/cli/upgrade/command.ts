@@ -6,8 +6,8 @@ import { choice, kubernetesVersion } from "../../../constructs/spec/spellings.js
 import { parseVersion } from "../../../constructs/spec/version.js";
 import { UserError } from "../../base/user-error.js";
 import { chooseCluster, clustersIn } from "../../cluster/access/access.js";
-import { readStatus } from "../../cluster/status/read.js";
-import type { StatusReport } from "../../cluster/status/shape.js";
+import { readStatus } from "../../cluster/health/status/read.js";
+import type { StatusReport } from "../../cluster/health/status/shape.js";
 import { stackFolder } from "../../terraform/runner/state.js";
 import { type Command, type FlagValues, first, has, type Io } from "../command.js";
 import { pullState } from "../state.js";

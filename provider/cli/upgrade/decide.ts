@@ -1,8 +1,8 @@
 // Whether honest-paas upgrade raises the version. Pure.
 import { offeredVersion, type ReleaseChannel } from "../../../constructs/spec/channels.js";
 import { wordProblem } from "../../../constructs/spec/problem.js";
-import { clusterVersionProblem } from "../../cluster/rollout/versions.js";
-import type { StatusReport } from "../../cluster/status/shape.js";
+import type { StatusReport } from "../../cluster/health/status/shape.js";
+import { clusterVersionProblem } from "../../cluster/lifecycle/rollout/versions.js";
 
 export interface UpgradeInput {
   /** The version in the file. */

@@ -2,12 +2,12 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { UserError } from "../../base/user-error.js";
-import { focusCsv } from "../../billing/focus.js";
-import { hostedColumns } from "../../billing/hosted.js";
-import { monthOf, type Period, parseMonth, timestamp } from "../../billing/period.js";
-import { parsePricing } from "../../billing/prices.js";
-import { pricingIn, targetIn } from "../../cluster/usage/attributes.js";
-import { readUsage } from "../../cluster/usage/read.js";
+import { pricingIn, targetIn } from "../../cluster/hosted/usage/attributes.js";
+import { readUsage } from "../../cluster/hosted/usage/read.js";
+import { focusCsv } from "../../fleet/billing/focus.js";
+import { hostedColumns } from "../../fleet/billing/hosted.js";
+import { monthOf, type Period, parseMonth, timestamp } from "../../fleet/billing/period.js";
+import { parsePricing } from "../../fleet/billing/prices.js";
 import { containsStack, stackFolder } from "../../terraform/runner/state.js";
 import { type Command, type FlagValues, first, has, type Io } from "../command.js";
 import { fleetFlag, readFleet } from "../fleet/file.js";

@@ -1,10 +1,11 @@
 // The table of honest-paas usage: one row for each cluster. Pure.
-import { type Charge, chargesOf } from "../../billing/charges.js";
-import { type Decimal, formatDecimal, quantityOf, roundDecimal } from "../../billing/decimal.js";
-import { type HostedHour, type HostedUsage, hostedRecords } from "../../billing/hosted.js";
-import type { Period } from "../../billing/period.js";
-import type { PriceList } from "../../billing/prices.js";
-import { table } from "../../cluster/status/format.js";
+
+import { table } from "../../cluster/health/status/format.js";
+import { type Charge, chargesOf } from "../../fleet/billing/charges.js";
+import { type Decimal, formatDecimal, quantityOf, roundDecimal } from "../../fleet/billing/decimal.js";
+import { type HostedHour, type HostedUsage, hostedRecords } from "../../fleet/billing/hosted.js";
+import type { Period } from "../../fleet/billing/period.js";
+import type { PriceList } from "../../fleet/billing/prices.js";
 
 export interface ShardUsage {
   readonly usage: readonly HostedUsage[];

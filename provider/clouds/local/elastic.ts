@@ -1,5 +1,5 @@
 // Finds and deletes the elastic machines of a local cluster: the machine containers that have a pool label.
-import type { CloudMachine, CloudResult, MachineCloud } from "../machines/port.js";
+import type { CloudMachine, CloudResult, MachineCloud } from "../shared/machines.js";
 import type { Core } from "./core.js";
 import { dropTemplates } from "./elastic-templates.js";
 import { EngineError } from "./error.js";

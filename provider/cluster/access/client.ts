@@ -1,8 +1,8 @@
 // Kubernetes API clients that use the credentials in a Terraform state.
-import type { Access } from "../../kube/access.js";
-import { connect, type KubeClient } from "../../kube/client.js";
-import { createExec, type Exec } from "../../kube/exec.js";
-import { issueClient } from "../../pki/issue.js";
+import type { Access } from "../../clients/kube/access.js";
+import { connect, type KubeClient } from "../../clients/kube/client.js";
+import { createExec, type Exec } from "../../clients/kube/exec.js";
+import { issueClient } from "../../clients/pki/issue.js";
 import type { ClusterAccess } from "./access.js";
 
 const accessOf = ({ endpoint, caBundle, clientCaCert, clientCaKey, serverName }: ClusterAccess): Access => ({

@@ -1,5 +1,5 @@
 // What a new rendering changes, for the plan. It names objects and fields, never values.
-import { describeKey, identityOf, type KubeObject, keyOf } from "../../kube/object.js";
+import { describeKey, identityOf, type KubeObject, keyOf } from "../../clients/kube/object.js";
 import { changedFields } from "./drift.js";
 import { isKept } from "./prune.js";
 

@@ -1,8 +1,8 @@
 // Whether an addon's workloads serve, and why not.
-import type { CallOptions, KubeClient } from "../../kube/client.js";
-import { describeKey, groupOf, type KubeObject, keyOf, type ObjectKey } from "../../kube/object.js";
-import { type Outcome, ok } from "../../kube/outcome.js";
-import { isControlPlane } from "../facts/node-status.js";
+import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
+import { describeKey, groupOf, type KubeObject, keyOf, type ObjectKey } from "../../clients/kube/object.js";
+import { type Outcome, ok } from "../../clients/kube/outcome.js";
+import { isControlPlane } from "../lifecycle/facts/node-status.js";
 
 interface Condition {
   readonly type: string;

@@ -1,10 +1,10 @@
 // Runs the hooks of one event, one at a time, with Helm's annotations for order and deletion.
-import type { Hook } from "../../helm/render.js";
-import { applyObject } from "../../kube/apply-object.js";
-import { awaitEstablished } from "../../kube/apply-order.js";
-import { describeKey, isCrd, type KubeObject, keyOf } from "../../kube/object.js";
-import { ok, withContext } from "../../kube/outcome.js";
-import { done, notYet } from "../../kube/poll.js";
+import type { Hook } from "../../clients/helm/render.js";
+import { applyObject } from "../../clients/kube/apply-object.js";
+import { awaitEstablished } from "../../clients/kube/apply-order.js";
+import { describeKey, isCrd, type KubeObject, keyOf } from "../../clients/kube/object.js";
+import { ok, withContext } from "../../clients/kube/outcome.js";
+import { done, notYet } from "../../clients/kube/poll.js";
 import { conditionOf, podTrouble } from "./health.js";
 import { runAnnotation, storedName } from "./names.js";
 import { AddonFailed, type AddonOperation, attempt, waitFor } from "./operation.js";

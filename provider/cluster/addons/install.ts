@@ -1,14 +1,14 @@
 // Installs, upgrades or repairs an addon. The record in the cluster is written before each stage, so that the next run resumes there.
-import type { Rendered } from "../../helm/render.js";
-import { applyObject, type Conflicts } from "../../kube/apply-object.js";
-import { awaitEstablished, inApplyOrder } from "../../kube/apply-order.js";
-import { applySet } from "../../kube/apply-set.js";
-import type { KubeClient } from "../../kube/client.js";
-import { placeObjects } from "../../kube/discovery.js";
-import { readInventory, writeInventory } from "../../kube/inventory.js";
-import { describeKey, identityOf, isCrd, type KubeObject, keyOf, type ObjectKey } from "../../kube/object.js";
-import { type Outcome, ok, withContext } from "../../kube/outcome.js";
-import { done, notYet } from "../../kube/poll.js";
+import type { Rendered } from "../../clients/helm/render.js";
+import { applyObject, type Conflicts } from "../../clients/kube/apply-object.js";
+import { awaitEstablished, inApplyOrder } from "../../clients/kube/apply-order.js";
+import { applySet } from "../../clients/kube/apply-set.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import { placeObjects } from "../../clients/kube/discovery.js";
+import { readInventory, writeInventory } from "../../clients/kube/inventory.js";
+import { describeKey, identityOf, isCrd, type KubeObject, keyOf, type ObjectKey } from "../../clients/kube/object.js";
+import { type Outcome, ok, withContext } from "../../clients/kube/outcome.js";
+import { done, notYet } from "../../clients/kube/poll.js";
 import { hasHealth, healthIssue, podTrouble } from "./health.js";
 import { runHooks } from "./hooks.js";
 import { storedName } from "./names.js";

@@ -1,5 +1,5 @@
 // The names under which an addon appears in its cluster.
-import { type KubeObject, prefix } from "../../kube/object.js";
+import { type KubeObject, prefix } from "../../clients/kube/object.js";
 
 /** On every object of an addon, with the addon's name. An object without it is never deleted. */
 export const addonLabel = `${prefix}addon`;

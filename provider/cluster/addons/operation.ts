@@ -1,10 +1,10 @@
 // Calls and waits of an addon's operations. They throw AddonFailed, because nearly every step ends the operation if it fails.
 import { UserError } from "../../base/user-error.js";
-import { fieldConflicts } from "../../kube/apply-object.js";
-import type { KubeClient } from "../../kube/client.js";
-import { describeFailure, type Failure, type Outcome, ok } from "../../kube/outcome.js";
-import { type PollResult, poll } from "../../kube/poll.js";
-import { type OperationOptions, waitOptions } from "../membership/operation.js";
+import { fieldConflicts } from "../../clients/kube/apply-object.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import { describeFailure, type Failure, type Outcome, ok } from "../../clients/kube/outcome.js";
+import { type PollResult, poll } from "../../clients/kube/poll.js";
+import { type OperationOptions, waitOptions } from "../lifecycle/membership/operation.js";
 
 export type AddonFailure =
   | "invalid"

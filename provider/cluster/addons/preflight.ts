@@ -1,10 +1,10 @@
 // Checks that run before an addon writes anything.
-import type { Rendered } from "../../helm/render.js";
-import { applyObject, fieldConflicts } from "../../kube/apply-object.js";
-import { type CrdSpec, servedKey } from "../../kube/discovery.js";
-import { inventoryLabel, keysIn } from "../../kube/inventory.js";
-import { configMap, describeKey, groupOf, identityOf, isCrd, type KubeObject, keyOf, systemNamespace } from "../../kube/object.js";
-import { coreInventory } from "../core/build.js";
+import type { Rendered } from "../../clients/helm/render.js";
+import { applyObject, fieldConflicts } from "../../clients/kube/apply-object.js";
+import { type CrdSpec, servedKey } from "../../clients/kube/discovery.js";
+import { inventoryLabel, keysIn } from "../../clients/kube/inventory.js";
+import { configMap, describeKey, groupOf, identityOf, isCrd, type KubeObject, keyOf, systemNamespace } from "../../clients/kube/object.js";
+import { coreInventory } from "../components/build.js";
 import { belongsTo, runAnnotation, storedName } from "./names.js";
 import { AddonFailed, type AddonOperation, attempt, conflictAdvice } from "./operation.js";
 import { liveObject } from "./prune.js";

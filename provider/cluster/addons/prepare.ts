@@ -1,8 +1,8 @@
 // Turns rendered objects into those that are applied.
 
-import type { Rendered } from "../../helm/render.js";
-import { describeKey, identityOf, isCrd, isRecord, type KubeObject, keyOf } from "../../kube/object.js";
-import { roleAnnotation } from "../core/workload-identity.js";
+import type { Rendered } from "../../clients/helm/render.js";
+import { describeKey, identityOf, isCrd, isRecord, type KubeObject, keyOf } from "../../clients/kube/object.js";
+import { roleAnnotation } from "../components/workload-identity.js";
 import { addonLabel } from "./names.js";
 import { AddonFailed } from "./operation.js";
 

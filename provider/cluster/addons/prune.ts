@@ -1,8 +1,8 @@
 // Deletes objects of an addon: those that an update dropped, or all of them.
-import { servedKey } from "../../kube/discovery.js";
-import { describeKey, groupOf, isCrd, isRecord, type KubeObject, keyOf, type ObjectKey } from "../../kube/object.js";
-import { isNotFound, type Outcome, ok, withContext } from "../../kube/outcome.js";
-import { done, notYet } from "../../kube/poll.js";
+import { servedKey } from "../../clients/kube/discovery.js";
+import { describeKey, groupOf, isCrd, isRecord, type KubeObject, keyOf, type ObjectKey } from "../../clients/kube/object.js";
+import { isNotFound, type Outcome, ok, withContext } from "../../clients/kube/outcome.js";
+import { done, notYet } from "../../clients/kube/poll.js";
 import { lacksWorkers } from "./health.js";
 import { addonLabel, belongsTo } from "./names.js";
 import { type AddonOperation, attempt, waitFor } from "./operation.js";

@@ -2,10 +2,10 @@
 // An interrupted apply resumes from them, so keys that a chart generated stay the same.
 import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
-import type { Rendered } from "../../helm/render.js";
-import type { CallOptions, KubeClient } from "../../kube/client.js";
-import { type KubeObject, keyOf, type ObjectKey, prefix, secret, systemNamespace } from "../../kube/object.js";
-import { type Outcome, ok } from "../../kube/outcome.js";
+import type { Rendered } from "../../clients/helm/render.js";
+import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
+import { type KubeObject, keyOf, type ObjectKey, prefix, secret, systemNamespace } from "../../clients/kube/object.js";
+import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { storedName } from "./names.js";
 
 export interface AppliedObject extends ObjectKey {

@@ -1,8 +1,8 @@
 // Reads all addons of a cluster with one request for each kind, however many addons and objects there are.
 import { createHash } from "node:crypto";
-import type { CallOptions, KubeClient } from "../../kube/client.js";
-import { describeKey, identityOf, type KubeObject, keyOf } from "../../kube/object.js";
-import { isNotFound, type Outcome, ok } from "../../kube/outcome.js";
+import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
+import { describeKey, identityOf, type KubeObject, keyOf } from "../../clients/kube/object.js";
+import { isNotFound, type Outcome, ok } from "../../clients/kube/outcome.js";
 import { hasHealth, healthIssue } from "./health.js";
 import { addonLabel, storedName } from "./names.js";
 import { type AddonRecord, readRecords } from "./record.js";

@@ -1,6 +1,6 @@
 // Removes an addon. Its record goes last, so that an interrupted removal can be repeated.
-import { readInventory } from "../../kube/inventory.js";
-import { configMap, secret } from "../../kube/object.js";
+import { readInventory } from "../../clients/kube/inventory.js";
+import { configMap, secret } from "../../clients/kube/object.js";
 import { type HookEvent, runHooks } from "./hooks.js";
 import { storedName } from "./names.js";
 import { type AddonOperation, attempt } from "./operation.js";

@@ -1,6 +1,6 @@
 // The manager's clients of the pools' clouds, with their last lists and the instance types that they have described.
-import type { CloudAccess, CloudMachine, CloudResult, InstanceTypeInfo, MachineCloud } from "../../clouds/machines/port.js";
-import type { PoolDocument } from "../../cluster/pools/document.js";
+import type { CloudAccess, CloudMachine, CloudResult, InstanceTypeInfo, MachineCloud } from "../../clouds/shared/machines.js";
+import type { PoolDocument } from "../../cluster/autoscaling/document.js";
 import type { Listing } from "./world.js";
 
 /** Hetzner allows one request a second on average, for the whole project. */

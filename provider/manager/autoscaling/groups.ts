@@ -1,15 +1,16 @@
 // Answers the Cluster Autoscaler. It sees one node group for each pool and zone, with only the elastic machines, so it never removes a
 // worker that Terraform manages. A call that changes a group returns once the change is stored; the reconcile loop carries it out.
-import { record } from "../../cluster/facts/node-status.js";
-import { isStaying, type Ledger, type MachineRecord, sizeOf } from "../../cluster/pools/ledger.js";
-import { acceleratorLabel, nodeNameOf } from "../../cluster/pools/names.js";
-import { activeRevision } from "../../cluster/pools/progress.js";
-import type { StoredPool } from "../../cluster/pools/store.js";
-import { describeFailure } from "../../kube/outcome.js";
+
+import { describeFailure } from "../../clients/kube/outcome.js";
+import { isStaying, type Ledger, type MachineRecord, sizeOf } from "../../cluster/autoscaling/ledger.js";
+import { acceleratorLabel, nodeNameOf } from "../../cluster/autoscaling/names.js";
+import { activeRevision } from "../../cluster/autoscaling/progress.js";
+import type { StoredPool } from "../../cluster/autoscaling/store.js";
+import { record } from "../../cluster/lifecycle/facts/node-status.js";
 import type { Decoded } from "../../terraform/protocol/wire.js";
-import type { Fleet, View } from "./fleet.js";
 import { errorClass, instanceState, type methods } from "./messages.js";
 import { leave, newRecord } from "./observe.js";
+import type { Reconciler, View } from "./reconciler.js";
 import { waitsForPredecessor } from "./replace.js";
 import { templateNode } from "./template-node.js";
 
@@ -63,14 +64,14 @@ function instanceOf(machine: MachineRecord, { nodes }: View): Decoded {
 
 export type Handlers = Readonly<Record<keyof typeof methods, (request: Decoded) => Decoded | Promise<Decoded>>>;
 
-export function autoscalerHandlers(fleet: Fleet, now: () => number, log: (message: string) => void): Handlers {
+export function autoscalerHandlers(reconciler: Reconciler, now: () => number, log: (message: string) => void): Handlers {
   const view = (): View => {
-    if (fleet.view) return fleet.view;
+    if (reconciler.view) return reconciler.view;
     throw new Error("the manager does not hold its Lease, or has not read the cluster lately");
   };
   const groups = (): readonly Group[] => {
     view();
-    const open = fleet.pools.all().filter(({ closed }) => !closed);
+    const open = reconciler.pools.all().filter(({ closed }) => !closed);
     return open.flatMap((pool) => Object.keys(pool.document.zones).map((zone) => ({ id: `${pool.document.group}/${zone}`, pool, zone })));
   };
   const groupOf = ({ id }: Decoded): Group => {
@@ -83,7 +84,7 @@ export function autoscalerHandlers(fleet: Fleet, now: () => number, log: (messag
       if (pool.closed) throw new Error(`node group ${group.id} is being deleted`);
       return { ...pool.ledger, machines: machines({ ...group, pool }) };
     };
-    const stored = await fleet.pools.update(group.pool.document.group, changed, view().signal);
+    const stored = await reconciler.pools.update(group.pool.document.group, changed, view().signal);
     if (!stored.ok) throw new Error(describeFailure(stored.failure));
     if (stored.value === undefined) throw new Error(`node group ${group.id} was deleted`);
     log(`the target size of ${group.id} is ${targetOf({ ...group, pool: stored.value })}`);
@@ -114,7 +115,7 @@ export function autoscalerHandlers(fleet: Fleet, now: () => number, log: (messag
     NodeGroupTemplateNodeInfo(request) {
       const { id, pool, zone } = groupOf(request);
       const { instanceTypes } = pool.document.revision;
-      const types = fleet.clouds.of(pool.document)?.described(instanceTypes) ?? [];
+      const types = reconciler.clouds.of(pool.document)?.described(instanceTypes) ?? [];
       if (types.length === 0) throw new Error(`the cloud has not described ${instanceTypes.join(" or ")} for node group ${id}`);
       return { node: templateNode(pool.document, zone, types) };
     },

@@ -1,13 +1,14 @@
 // Creates an elastic machine and lets it join: stores the attempt, creates the machine, then registers its address and its token.
-import type { CloudMachine } from "../../clouds/machines/port.js";
-import { labelsPatch } from "../../cluster/membership/labels.js";
-import type { MachineRecord } from "../../cluster/pools/ledger.js";
-import { labelsOf, nodeNameOf } from "../../cluster/pools/names.js";
-import { activeRevision } from "../../cluster/pools/progress.js";
-import { userDataOf } from "../../cluster/pools/user-data.js";
-import { bootstrapTokenSecret, revokeBootstrapToken, writeAddresses } from "../../kube/bootstrap-tokens.js";
-import { node as nodeKey } from "../../kube/object.js";
-import { isConflict, isNotFound } from "../../kube/outcome.js";
+
+import { bootstrapTokenSecret, revokeBootstrapToken, writeAddresses } from "../../clients/kube/bootstrap-tokens.js";
+import { node as nodeKey } from "../../clients/kube/object.js";
+import { isConflict, isNotFound } from "../../clients/kube/outcome.js";
+import type { CloudMachine } from "../../clouds/shared/machines.js";
+import type { MachineRecord } from "../../cluster/autoscaling/ledger.js";
+import { labelsOf, nodeNameOf } from "../../cluster/autoscaling/names.js";
+import { activeRevision } from "../../cluster/autoscaling/progress.js";
+import { userDataOf } from "../../cluster/autoscaling/user-data.js";
+import { labelsPatch } from "../../cluster/lifecycle/membership/labels.js";
 import { leave, withFailure } from "./observe.js";
 import { waitsForPredecessor } from "./replace.js";
 import { must, type Step, StepFailed, save } from "./step.js";

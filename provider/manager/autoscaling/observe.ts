@@ -1,9 +1,9 @@
 // Brings a pool's ledger in line with the cloud's list and the cluster's Nodes. Pure.
-import type { CloudMachine } from "../../clouds/machines/port.js";
-import type { PoolDocument } from "../../cluster/pools/document.js";
-import type { LeaveReason, Ledger, MachineFailure, MachineRecord } from "../../cluster/pools/ledger.js";
-import { newMachineName } from "../../cluster/pools/names.js";
-import { newToken } from "../../cluster/pools/user-data.js";
+import type { CloudMachine } from "../../clouds/shared/machines.js";
+import type { PoolDocument } from "../../cluster/autoscaling/document.js";
+import type { LeaveReason, Ledger, MachineFailure, MachineRecord } from "../../cluster/autoscaling/ledger.js";
+import { newMachineName } from "../../cluster/autoscaling/names.js";
+import { newToken } from "../../cluster/autoscaling/user-data.js";
 import { cloudMachineOf, isGone, isServing, joinLimitMs, nodeOf, type World } from "./world.js";
 
 /** How long a failed machine is shown to the autoscaler, which normally removes it within one scan. */

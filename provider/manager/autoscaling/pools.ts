@@ -1,8 +1,9 @@
 // The manager's copy of the pools. Reads and writes take turns, so the copy never goes back in time.
-import type { Ledger, MachineRecord } from "../../cluster/pools/ledger.js";
-import { listPools, readPool, type StoredPool, writeLedger } from "../../cluster/pools/store.js";
-import type { KubeClient } from "../../kube/client.js";
-import { isConflict, type Outcome, ok } from "../../kube/outcome.js";
+
+import type { KubeClient } from "../../clients/kube/client.js";
+import { isConflict, type Outcome, ok } from "../../clients/kube/outcome.js";
+import type { Ledger, MachineRecord } from "../../cluster/autoscaling/ledger.js";
+import { listPools, readPool, type StoredPool, writeLedger } from "../../cluster/autoscaling/store.js";
 
 /** The autoscaler waits five seconds for a call, which may need a write. */
 const timeoutMs = 4_000;

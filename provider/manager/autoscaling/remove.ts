@@ -1,11 +1,12 @@
 // Removes an elastic machine: drains its Node, deletes the machine, and deletes the Node and the record once the cloud no longer lists it.
-import { isUnschedulable } from "../../cluster/facts/node-status.js";
-import { cordon, drain } from "../../cluster/membership/drain.js";
-import { checkRelease, releaseLimitMs } from "../../cluster/membership/release.js";
-import type { MachineRecord } from "../../cluster/pools/ledger.js";
-import { nodeNameOf } from "../../cluster/pools/names.js";
-import { deleteNode, markDraining } from "../../cluster/pools/nodes.js";
-import type { KubeObject } from "../../kube/object.js";
+
+import type { KubeObject } from "../../clients/kube/object.js";
+import type { MachineRecord } from "../../cluster/autoscaling/ledger.js";
+import { nodeNameOf } from "../../cluster/autoscaling/names.js";
+import { deleteNode, markDraining } from "../../cluster/autoscaling/nodes.js";
+import { isUnschedulable } from "../../cluster/lifecycle/facts/node-status.js";
+import { cordon, drain } from "../../cluster/lifecycle/membership/drain.js";
+import { checkRelease, releaseLimitMs } from "../../cluster/lifecycle/membership/release.js";
 import { revokeToken } from "./join.js";
 import { must, type Step, StepFailed, save } from "./step.js";
 import { cloudMachineOf, isGone, nodeOf } from "./world.js";

@@ -1,10 +1,11 @@
 // Decides which of a pool's machines leave and which get a replacement: spot interruptions, node repair, a lowered max_size and
 // rolling updates. Pure.
-import { healthReport, interruptionAnnotation, readiness } from "../../cluster/facts/node-status.js";
-import type { PoolDocument } from "../../cluster/pools/document.js";
-import { isStaying, type LeaveReason, type Ledger, type MachineRecord, sizeOf } from "../../cluster/pools/ledger.js";
-import { activeRevision, isOutdated, startWait } from "../../cluster/pools/progress.js";
-import { dueForRepair } from "../../cluster/rollout/repair.js";
+
+import type { PoolDocument } from "../../cluster/autoscaling/document.js";
+import { isStaying, type LeaveReason, type Ledger, type MachineRecord, sizeOf } from "../../cluster/autoscaling/ledger.js";
+import { activeRevision, isOutdated, startWait } from "../../cluster/autoscaling/progress.js";
+import { healthReport, interruptionAnnotation, readiness } from "../../cluster/lifecycle/facts/node-status.js";
+import { dueForRepair } from "../../cluster/lifecycle/rollout/repair.js";
 import { leave, newRecord } from "./observe.js";
 import { isServing, nodeOf, type World } from "./world.js";
 

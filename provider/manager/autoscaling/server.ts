@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { autoscalerTlsFiles } from "../../kube/autoscaler.js";
+import { autoscalerTlsFiles } from "../../clients/kube/autoscaler.js";
 import { createServerCertificate } from "../../terraform/protocol/certificate.js";
 import { createGrpcServer, type Unary } from "../../terraform/protocol/grpc-server.js";
 import { decode, encode } from "../../terraform/protocol/wire.js";

@@ -1,8 +1,9 @@
 // What the steps of one machine are given. Each step is idempotent and stores its result, so a new manager continues where one was killed.
-import type { MachineCloud } from "../../clouds/machines/port.js";
-import type { MachineRecord } from "../../cluster/pools/ledger.js";
-import type { StoredPool } from "../../cluster/pools/store.js";
-import { describeFailure, type Outcome } from "../../kube/outcome.js";
+
+import { describeFailure, type Outcome } from "../../clients/kube/outcome.js";
+import type { MachineCloud } from "../../clouds/shared/machines.js";
+import type { MachineRecord } from "../../cluster/autoscaling/ledger.js";
+import type { StoredPool } from "../../cluster/autoscaling/store.js";
 import type { FeatureContext } from "../feature.js";
 import { type Pools, withMachine } from "./pools.js";
 import type { World } from "./world.js";

@@ -1,9 +1,9 @@
 // The Node that the autoscaler assumes a new machine will become, which lets it scale a group up from zero. Pure.
-import type { InstanceTypeInfo } from "../../clouds/machines/port.js";
-import { poolLabel } from "../../cluster/facts/node-status.js";
-import { parseTaint } from "../../cluster/membership/labels.js";
-import type { PoolDocument } from "../../cluster/pools/document.js";
-import { labelsOf } from "../../cluster/pools/names.js";
+import type { InstanceTypeInfo } from "../../clouds/shared/machines.js";
+import type { PoolDocument } from "../../cluster/autoscaling/document.js";
+import { labelsOf } from "../../cluster/autoscaling/names.js";
+import { poolLabel } from "../../cluster/lifecycle/facts/node-status.js";
+import { parseTaint } from "../../cluster/lifecycle/membership/labels.js";
 import type { Decoded } from "../../terraform/protocol/wire.js";
 
 /** The kernel and the hypervisor keep a part of an instance type's memory. Too high a guess would add nodes that the pod never fits. */

@@ -1,11 +1,12 @@
 // What one pass of the manager knows about the cluster and the cloud.
-import type { CloudMachine } from "../../clouds/machines/port.js";
-import { readiness, record } from "../../cluster/facts/node-status.js";
-import type { PoolDocument } from "../../cluster/pools/document.js";
-import { listingLagMs, type MachineRecord } from "../../cluster/pools/ledger.js";
-import { nodeNameOf } from "../../cluster/pools/names.js";
-import type { Marker } from "../../kube/marker.js";
-import type { KubeObject } from "../../kube/object.js";
+
+import type { Marker } from "../../clients/kube/marker.js";
+import type { KubeObject } from "../../clients/kube/object.js";
+import type { CloudMachine } from "../../clouds/shared/machines.js";
+import type { PoolDocument } from "../../cluster/autoscaling/document.js";
+import { listingLagMs, type MachineRecord } from "../../cluster/autoscaling/ledger.js";
+import { nodeNameOf } from "../../cluster/autoscaling/names.js";
+import { readiness, record } from "../../cluster/lifecycle/facts/node-status.js";
 
 export interface Listing {
   /** The elastic machines of one pool. */

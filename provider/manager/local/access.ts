@@ -1,8 +1,9 @@
 // What the local cloud's controllers share: their API client and the handling of finalizers.
+
+import type { KubeClient } from "../../clients/kube/client.js";
+import { type KubeObject, keyOf } from "../../clients/kube/object.js";
+import { describeFailure, isNotFound, type Outcome } from "../../clients/kube/outcome.js";
 import { type ApiResult, type LocalApi, localApi } from "../../clouds/local/api/client.js";
-import type { KubeClient } from "../../kube/client.js";
-import { type KubeObject, keyOf } from "../../kube/object.js";
-import { describeFailure, isNotFound, type Outcome } from "../../kube/outcome.js";
 import type { FeatureContext } from "../feature.js";
 
 export const apiOf = ({ settings, credentials }: FeatureContext): LocalApi =>

@@ -1,8 +1,9 @@
 // Attaches and detaches local disks as their VolumeAttachments ask. It does the job of upstream's external-attacher, which saves each
 // machine an image and a process.
+
+import { type KubeObject, keyOf, prefix } from "../../clients/kube/object.js";
 import type { LocalApi } from "../../clouds/local/api/client.js";
 import { localDriver } from "../../clouds/local/api/protocol.js";
-import { type KubeObject, keyOf, prefix } from "../../kube/object.js";
 import type { Controller, FeatureContext } from "../feature.js";
 import { hasFinalizer, messageOf, must, setMetadata } from "./access.js";
 

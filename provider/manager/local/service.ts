@@ -1,8 +1,8 @@
 // The load balancer that a Service asks for. Pure. It follows the rules of Kubernetes' service controller.
 import { isIPv4 } from "node:net";
 import { excludeFromLoadBalancersLabel } from "../../../constructs/blueprint/cloud-labels.js";
+import type { KubeObject } from "../../clients/kube/object.js";
 import type { BalancerRequest } from "../../clouds/local/api/protocol.js";
-import type { KubeObject } from "../../kube/object.js";
 
 interface ServiceSpec {
   readonly type?: string;

@@ -1,7 +1,8 @@
 // Adds one observation of a cluster to its open record. Pure. Every doubt is resolved for the tenant: nothing is counted twice or guessed.
-import type { HostedHour, HostedUsage } from "../../billing/hosted.js";
-import { hourMs, timestamp } from "../../billing/period.js";
-import { type Counter, dayOf, type OpenRecord } from "../../cluster/usage/records.js";
+
+import { type Counter, dayOf, type OpenRecord } from "../../cluster/hosted/usage/records.js";
+import type { HostedHour, HostedUsage } from "../../fleet/billing/hosted.js";
+import { hourMs, timestamp } from "../../fleet/billing/period.js";
 
 export interface Sample extends Counter {
   readonly workingSetBytes: number;

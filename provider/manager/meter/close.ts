@@ -1,8 +1,11 @@
 // Closes days: an immutable ConfigMap first, then a copy in the backup target. Each step may be repeated after a kill.
-import { putText } from "../../backup/s3.js";
+
 import { inParallel } from "../../base/parallel.js";
-import { monthOf } from "../../billing/period.js";
-import type { UsageTarget } from "../../cluster/usage/read.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import { keyOf } from "../../clients/kube/object.js";
+import { describeFailure, isConflict, type Outcome } from "../../clients/kube/outcome.js";
+import { putText } from "../../clients/s3/s3.js";
+import type { UsageTarget } from "../../cluster/hosted/usage/read.js";
 import {
   closedObject,
   dayOf,
@@ -12,10 +15,8 @@ import {
   uploadedLabel,
   usageLabel,
   usageNamespace,
-} from "../../cluster/usage/records.js";
-import type { KubeClient } from "../../kube/client.js";
-import { keyOf } from "../../kube/object.js";
-import { describeFailure, isConflict, type Outcome } from "../../kube/outcome.js";
+} from "../../cluster/hosted/usage/records.js";
+import { monthOf } from "../../fleet/billing/period.js";
 
 export function orThrow<T>(outcome: Outcome<T>, what: string): T {
   if (!outcome.ok) throw new Error(`cannot ${what}: ${describeFailure(outcome.failure)}`);

@@ -1,9 +1,9 @@
 // Reads CPU counters and working sets from a kubelet's summary API. Its resource metrics would be smaller, but lack the pod's uid.
 import { isIPv6 } from "node:net";
-import type { KubeObject } from "../../kube/object.js";
-import { failed, type Outcome, ok } from "../../kube/outcome.js";
-import { withTimeLimit } from "../../kube/time-limit.js";
-import type { Transport } from "../../kube/transport.js";
+import type { KubeObject } from "../../clients/kube/object.js";
+import { failed, type Outcome, ok } from "../../clients/kube/outcome.js";
+import { withTimeLimit } from "../../clients/kube/time-limit.js";
+import type { Transport } from "../../clients/kube/transport.js";
 import type { Sample } from "./accrue.js";
 
 /** By pod uid, then by container name. */

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { systemClock } from "../../base/clock.js";
 import { runDaemon } from "../../base/daemon.js";
-import type { UsageTarget } from "../../cluster/usage/read.js";
-import { clientOver } from "../../kube/client.js";
-import { withTimeLimit } from "../../kube/time-limit.js";
+import { clientOver } from "../../clients/kube/client.js";
+import { withTimeLimit } from "../../clients/kube/time-limit.js";
+import type { UsageTarget } from "../../cluster/hosted/usage/read.js";
 import { accountTransport } from "../account.js";
 import { kubeletReader } from "./kubelet.js";
 import { Meter } from "./meter.js";

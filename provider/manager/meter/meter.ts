@@ -1,12 +1,12 @@
 // One shard's meter. It needs no leader election. Every record in memory descends from one stored version and from observations made
 // after that version was read, and is written only over that version. So a restart or a second meter loses a write at worst.
 import { inParallel } from "../../base/parallel.js";
-import type { UsageTarget } from "../../cluster/usage/read.js";
-import { type OpenRecord, openObject, parseOpen, usageLabel, usageNamespace } from "../../cluster/usage/records.js";
-import type { KubeClient } from "../../kube/client.js";
-import { type KubeObject, keyOf } from "../../kube/object.js";
-import { isConflict, isNotFound } from "../../kube/outcome.js";
-import { withTimeLimit } from "../../kube/time-limit.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import { type KubeObject, keyOf } from "../../clients/kube/object.js";
+import { isConflict, isNotFound } from "../../clients/kube/outcome.js";
+import { withTimeLimit } from "../../clients/kube/time-limit.js";
+import type { UsageTarget } from "../../cluster/hosted/usage/read.js";
+import { type OpenRecord, openObject, parseOpen, usageLabel, usageNamespace } from "../../cluster/hosted/usage/records.js";
 import { absentAt, accrue, firstRecord, type Observation } from "./accrue.js";
 import { archiveDays, closeDays, endedDays, orThrow } from "./close.js";
 import type { ReadKubelet } from "./kubelet.js";

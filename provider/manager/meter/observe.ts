@@ -2,12 +2,12 @@
 // All of it comes from the management cluster, so nothing that a tenant can write changes a bill.
 import { memberSelector } from "../../../constructs/spec/hosted-names.js";
 import { inParallel } from "../../base/parallel.js";
-import { groupBy, nodeOf, serves } from "../../cluster/fleet/pods.js";
-import { moveConfigMap } from "../../cluster/move/request.js";
-import { type Claim, listClaims } from "../../cluster/shard/slots.js";
-import type { KubeClient } from "../../kube/client.js";
-import { configMap, isRecord, type KubeObject } from "../../kube/object.js";
-import { parseQuantity } from "../../kube/quantity.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import { configMap, isRecord, type KubeObject } from "../../clients/kube/object.js";
+import { parseQuantity } from "../../clients/kube/quantity.js";
+import { moveConfigMap } from "../../cluster/hosted/move/request.js";
+import { groupBy, nodeOf, serves } from "../../cluster/hosted/shard/pods.js";
+import { type Claim, listClaims } from "../../cluster/hosted/shard/slots.js";
 import type { Observation, Sample } from "./accrue.js";
 import { orThrow } from "./close.js";
 import type { NodeSamples, ReadKubelet } from "./kubelet.js";

@@ -1,15 +1,15 @@
 // Create, update and delete of honest_addon.
 
+import type { Access } from "../../clients/kube/access.js";
+import type { Conflicts } from "../../clients/kube/apply-object.js";
+import { describeKey, type ObjectKey } from "../../clients/kube/object.js";
+import { awaitCatalogueAddon } from "../../cluster/addons/catalogue/ready.js";
 import { type Install, installAddon } from "../../cluster/addons/install.js";
 import { AddonFailed, type AddonOperation, attempt } from "../../cluster/addons/operation.js";
 import type { Pruned } from "../../cluster/addons/prune.js";
 import { type AddonRecord, readRecord } from "../../cluster/addons/record.js";
 import { surveyAddons } from "../../cluster/addons/survey.js";
 import { uninstallAddon } from "../../cluster/addons/uninstall.js";
-import { awaitCatalogueAddon } from "../../cluster/catalogue/ready.js";
-import type { Access } from "../../kube/access.js";
-import type { Conflicts } from "../../kube/apply-object.js";
-import { describeKey, type ObjectKey } from "../../kube/object.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, DeleteRequest, StateResponse } from "../../terraform/framework/resource.js";
 import { isUnknown, type ObjectValue, unknownAsNull } from "../../terraform/framework/value.js";

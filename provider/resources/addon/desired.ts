@@ -1,10 +1,10 @@
 // Decodes what a honest_addon asks for. A plan without changes gets its digest without Helm, a download or a YAML parser.
 import { createHash } from "node:crypto";
 import { keptAddonVersion, minorOf, resolveAddon } from "../../../constructs/spec/addon-catalogue.js";
+import type { Chart, ChartSource } from "../../clients/helm/chart.js";
+import type { HelmOptions } from "../../clients/helm/program.js";
 import { AddonFailed } from "../../cluster/addons/operation.js";
 import type { Source } from "../../cluster/addons/render.js";
-import type { Chart, ChartSource } from "../../helm/chart.js";
-import type { HelmOptions } from "../../helm/program.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { isObject, text, textMap } from "../shared/decode.js";
@@ -89,7 +89,7 @@ export function desiredOf(value: ObjectValue, { version, mirror }: Target, { sig
 
 /** With `digest`, the chart must have it. */
 export async function chartOf(source: ChartSource, digest: string | null, helm: HelmOptions): Promise<Chart> {
-  const { pullChart } = await import("../../helm/chart.js");
+  const { pullChart } = await import("../../clients/helm/chart.js");
   return pullChart(digest === null ? source : { ...source, digest }, helm);
 }
 

@@ -1,7 +1,7 @@
 // Turns an addon's failure into a diagnostic without secrets. Helm and the API server quote the values that they reject.
 import { UserError } from "../../base/user-error.js";
+import { HelmFailed, type HelmFailure } from "../../clients/helm/error.js";
 import { AddonFailed, type AddonFailure } from "../../cluster/addons/operation.js";
-import { HelmFailed, type HelmFailure } from "../../helm/error.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
@@ -34,7 +34,7 @@ const leavesOf = (value: unknown): readonly string[] =>
 export async function redactor(value: ObjectValue): Promise<(message: string) => string> {
   const given = text(value.sensitive_values);
   // Values that cannot be parsed reach no other program, and the parser's error does not quote them.
-  const values = given && (await import("../../helm/values.js").then(({ parseValues }) => parseValues(given)).catch(() => null));
+  const values = given && (await import("../../clients/helm/values.js").then(({ parseValues }) => parseValues(given)).catch(() => null));
   const forms = leavesOf([values || null, textMap(value.chart).password ?? null])
     .filter((secret) => secret.length >= shortestSecret)
     .flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), Buffer.from(secret).toString("base64"), ...secret.split("\n")])

@@ -1,11 +1,12 @@
 // Refreshes a honest_addon from its record and its objects in the cluster.
+
+import type { Access } from "../../clients/kube/access.js";
+import { describeKey } from "../../clients/kube/object.js";
+import { describeFailure, type Outcome } from "../../clients/kube/outcome.js";
 import { findDrift } from "../../cluster/addons/drift.js";
 import type { AddonRecord } from "../../cluster/addons/record.js";
 import { addonHealth, type Survey, surveyAddons } from "../../cluster/addons/survey.js";
-import { factsLimitMs } from "../../cluster/facts/read.js";
-import type { Access } from "../../kube/access.js";
-import { describeKey } from "../../kube/object.js";
-import { describeFailure, type Outcome } from "../../kube/outcome.js";
+import { factsLimitMs } from "../../cluster/lifecycle/facts/read.js";
 import { warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, ReadRequest, StateResponse } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -1,13 +1,14 @@
 // Renders a honest_addon, and previews the result for the plan. Loaded only when an input has changed.
+
+import { mergeValues, parseValues, type Values } from "../../clients/helm/values.js";
+import { placeObjects } from "../../clients/kube/discovery.js";
+import { InvalidManifest } from "../../clients/kube/manifest.js";
 import { describeChanges } from "../../cluster/addons/changes.js";
 import type { Rendering } from "../../cluster/addons/install.js";
 import { AddonFailed } from "../../cluster/addons/operation.js";
 import { withoutRepeats } from "../../cluster/addons/prepare.js";
 import { type AddonRecord, readRendering } from "../../cluster/addons/record.js";
 import { type RenderInput, renderAddon } from "../../cluster/addons/render.js";
-import { mergeValues, parseValues, type Values } from "../../helm/values.js";
-import { placeObjects } from "../../kube/discovery.js";
-import { InvalidManifest } from "../../kube/manifest.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import { chartOf, type Desired } from "./desired.js";
 

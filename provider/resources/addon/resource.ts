@@ -1,8 +1,8 @@
 // honest_addon: software in a cluster. Its code is loaded on first use, because most runs of the provider have no addon.
 import { normalize } from "../../../constructs/spec/normalize.js";
 import { kubernetesVersion } from "../../../constructs/spec/spellings.js";
-import { addonNode } from "../../managed/attributes.js";
-import { conformToSchema } from "../../managed/conform.js";
+import { addonNode } from "../../composite/attributes.js";
+import { conformToSchema } from "../../composite/conform.js";
 import { error } from "../../terraform/framework/diagnostic.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import { respelled } from "../shared/respell.js";

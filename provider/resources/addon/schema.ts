@@ -1,5 +1,5 @@
 // Attributes of honest_addon: the fields of an addon in the spec, its cluster, and what was installed.
-import { addonInputs } from "../../managed/attributes.js";
+import { addonInputs } from "../../composite/attributes.js";
 import type { Attribute, Schema } from "../../terraform/framework/schema.js";
 import { clusterAttribute } from "../composite/handle.js";
 import { accessAttribute } from "../shared/access.js";

@@ -2,8 +2,8 @@
 import { parse } from "../../../constructs/spec/parse.js";
 import { type Problem, wordProblem } from "../../../constructs/spec/problem.js";
 import { defaultVersion, parseVersion } from "../../../constructs/spec/version.js";
-import { addonInputs } from "../../managed/attributes.js";
-import { plainInputs } from "../../managed/input.js";
+import { addonInputs } from "../../composite/attributes.js";
+import { plainInputs } from "../../composite/input.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import { hasUnknown, isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
 import { text } from "../shared/decode.js";

@@ -1,13 +1,14 @@
 // Create and delete of honest_adoption.
-import { checkAdoption, mismatches } from "../../cluster/adoption/check.js";
-import { type Finding, firstFew } from "../../cluster/adoption/findings.js";
-import { adoptedLabel, adoptionObjects } from "../../cluster/adoption/objects.js";
-import { prepareOldNodes, readStanding, removeAdoption, retireOldNodes } from "../../cluster/adoption/old-nodes.js";
-import { etcdAddresses } from "../../cluster/adoption/survey.js";
-import { agentSources } from "../../cluster/boot/gen/cloud-init-sources.js";
-import { waitOptions } from "../../cluster/membership/operation.js";
-import { describeFailure, type Failure, ok } from "../../kube/outcome.js";
-import { done, poll } from "../../kube/poll.js";
+
+import { describeFailure, type Failure, ok } from "../../clients/kube/outcome.js";
+import { done, poll } from "../../clients/kube/poll.js";
+import { checkAdoption, mismatches } from "../../cluster/hosted/adoption/check.js";
+import { type Finding, firstFew } from "../../cluster/hosted/adoption/findings.js";
+import { adoptedLabel, adoptionObjects } from "../../cluster/hosted/adoption/objects.js";
+import { prepareOldNodes, readStanding, removeAdoption, retireOldNodes } from "../../cluster/hosted/adoption/old-nodes.js";
+import { etcdAddresses } from "../../cluster/hosted/adoption/survey.js";
+import { agentSources } from "../../cluster/lifecycle/boot/gen/cloud-init-sources.js";
+import { waitOptions } from "../../cluster/lifecycle/membership/operation.js";
 import { error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, StateResponse } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -1,5 +1,5 @@
 // honest_adoption: the old nodes of a kubeadm cluster, from before its control plane migrates until node groups have replaced them.
-import { firstFew } from "../../cluster/adoption/findings.js";
+import { firstFew } from "../../cluster/hosted/adoption/findings.js";
 import { warning } from "../../terraform/framework/diagnostic.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import { unknown } from "../../terraform/framework/value.js";

@@ -10,7 +10,7 @@ import {
   shortestPassphrase,
   within,
 } from "../../../constructs/spec/rules/backup.js";
-import type { BackupKeys, BackupPolicy } from "../../cluster/core/parts.js";
+import type { BackupKeys, BackupPolicy } from "../../cluster/components/parts.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";

@@ -1,8 +1,8 @@
 // The certificate policy that agents receive, and the plan's warning about expiring certificates.
 import { toSeconds } from "../../../constructs/spec/duration.js";
 import { minLifetimeSeconds, minRenewBeforeSeconds } from "../../../constructs/spec/rules/certificates.js";
-import type { CertificatePolicy } from "../../cluster/core/parts.js";
-import type { NodeFacts } from "../../cluster/rollout/facts.js";
+import type { CertificatePolicy } from "../../cluster/components/parts.js";
+import type { NodeFacts } from "../../cluster/lifecycle/rollout/facts.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -2,11 +2,11 @@
 
 import { cniOf } from "../../../constructs/spec/pod-networks.js";
 import { pinsOf } from "../../../constructs/spec/version.js";
-import { coreObjects, coreVersion } from "../../cluster/core/build.js";
-import type { PartToInstall } from "../../cluster/core/install-parts.js";
-import type { CoreInput } from "../../cluster/core/parts.js";
-import { oldestOf } from "../../cluster/rollout/versions.js";
-import type { KubeObject } from "../../kube/object.js";
+import type { KubeObject } from "../../clients/kube/object.js";
+import { coreObjects, coreVersion } from "../../cluster/components/build.js";
+import type { PartToInstall } from "../../cluster/components/install-parts.js";
+import type { CoreInput } from "../../cluster/components/parts.js";
+import { oldestOf } from "../../cluster/lifecycle/rollout/versions.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
 import { packedAgent } from "../shared/agent.js";

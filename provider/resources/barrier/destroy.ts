@@ -1,7 +1,8 @@
 // The teardown at the deletion of honest_barrier, and its report of what stays in the cloud.
-import { type CloudVolume, cloudNames, describeVolume, listVolumes } from "../../cluster/core/cloud-objects.js";
-import { teardown } from "../../cluster/core/teardown.js";
-import { describeFailure, type Failure } from "../../kube/outcome.js";
+
+import { describeFailure, type Failure } from "../../clients/kube/outcome.js";
+import { type CloudVolume, cloudNames, describeVolume, listVolumes } from "../../cluster/components/cloud-objects.js";
+import { teardown } from "../../cluster/components/teardown.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, StateResponse } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -1,6 +1,6 @@
 // The self_heal attribute, and the plan's warning about problems that agents report.
 
-import type { NodeFacts } from "../../cluster/rollout/facts.js";
+import type { NodeFacts } from "../../cluster/lifecycle/rollout/facts.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 

@@ -1,12 +1,12 @@
 // Checks of cloud_integration: its values, the workers that still have the old provider ID, and what turning it off would orphan.
 
-import { cloudNames, describeVolume, listBalancers, listVolumes } from "../../cluster/core/cloud-objects.js";
-import type { CloudIntegration } from "../../cluster/core/integration.js";
-import { readFacts } from "../../cluster/facts/read.js";
-import type { Facts } from "../../cluster/rollout/facts.js";
-import { oldProviderIdsText, withOldProviderId } from "../../cluster/rollout/provider-ids.js";
-import type { Access } from "../../kube/access.js";
-import { describeFailure, type Outcome, ok } from "../../kube/outcome.js";
+import type { Access } from "../../clients/kube/access.js";
+import { describeFailure, type Outcome, ok } from "../../clients/kube/outcome.js";
+import type { CloudIntegration } from "../../clouds/shared/integration.js";
+import { cloudNames, describeVolume, listBalancers, listVolumes } from "../../cluster/components/cloud-objects.js";
+import { readFacts } from "../../cluster/lifecycle/facts/read.js";
+import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
+import { oldProviderIdsText, withOldProviderId } from "../../cluster/lifecycle/rollout/provider-ids.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";

@@ -1,5 +1,5 @@
 // What honest_barrier refuses because of a migration. It is in every plan, also when honest_move never reached the state.
-import { describeTarget, migrationOf } from "../../cluster/rollout/migration-lease.js";
+import { describeTarget, migrationOf } from "../../cluster/lifecycle/rollout/migration-lease.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Private } from "../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";

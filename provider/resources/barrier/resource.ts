@@ -3,14 +3,14 @@
 import { cniNames } from "../../../constructs/spec/pod-networks.js";
 import { isSupported, supportedVersionsText } from "../../../constructs/spec/version.js";
 import { UserError } from "../../base/user-error.js";
-import { type Installed, installCore, type NodesMissing } from "../../cluster/core/install.js";
-import type { PartNotReady } from "../../cluster/core/install-parts.js";
-import { readFacts } from "../../cluster/facts/read.js";
-import { whileDelivering } from "../../cluster/membership/boot-delivery.js";
-import type { PendingNode } from "../../cluster/membership/member.js";
-import { describeMissing } from "../../cluster/membership/readiness.js";
-import { migrationOf } from "../../cluster/rollout/migration-lease.js";
-import { describeFailure, type Failure, type Outcome } from "../../kube/outcome.js";
+import { describeFailure, type Failure, type Outcome } from "../../clients/kube/outcome.js";
+import { type Installed, installCore, type NodesMissing } from "../../cluster/components/install.js";
+import type { PartNotReady } from "../../cluster/components/install-parts.js";
+import { readFacts } from "../../cluster/lifecycle/facts/read.js";
+import { whileDelivering } from "../../cluster/lifecycle/membership/boot-delivery.js";
+import type { PendingNode } from "../../cluster/lifecycle/membership/member.js";
+import { describeMissing } from "../../cluster/lifecycle/membership/readiness.js";
+import { migrationOf } from "../../cluster/lifecycle/rollout/migration-lease.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type {
   ApplyRequest,
@@ -242,7 +242,7 @@ async function install(
   const facts = await readFacts(client, context.signal);
   // honest_move did not clean up: it never reached the state, or a snapshot from the time of a migration was restored.
   if (facts.ok && migrationOf(facts.value.lease?.holder) && !isMigrating(planned)) {
-    const withdrawn = await (await import("../../cluster/move/request.js")).withdrawFromNodes(client, { signal: context.signal });
+    const withdrawn = await (await import("../../cluster/hosted/move/request.js")).withdrawFromNodes(client, { signal: context.signal });
     if (!withdrawn.ok) return fail(notReadyError(input, withdrawn.failure, true));
   }
   const versions = facts.ok ? versionsIn(facts.value.nodes, controlPlaneOf(input)) : seenVersions(seen);

@@ -2,8 +2,8 @@
 
 import { workerNodeName } from "../../../constructs/blueprint/machine-spec.js";
 import { cniOf } from "../../../constructs/spec/pod-networks.js";
-import type { DesiredCluster } from "../../cluster/core/install-types.js";
-import type { Access } from "../../kube/access.js";
+import type { Access } from "../../clients/kube/access.js";
+import type { DesiredCluster } from "../../cluster/components/install-types.js";
 import type { Schema } from "../../terraform/framework/schema.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { accessAttribute, accessFrom } from "../shared/access.js";

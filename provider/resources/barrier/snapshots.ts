@@ -1,7 +1,7 @@
 // The plan's warning about etcd snapshots.
 
-import type { NodeFacts } from "../../cluster/rollout/facts.js";
-import { lastGoodSnapshot, snapshotConcerns } from "../../cluster/rollout/snapshots.js";
+import type { NodeFacts } from "../../cluster/lifecycle/rollout/facts.js";
+import { lastGoodSnapshot, snapshotConcerns } from "../../cluster/lifecycle/rollout/snapshots.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 
 /** Shows the last snapshot even if all is well. Opt-in: a provider can print only warnings, and a permanent one would be ignored. */

@@ -1,6 +1,6 @@
 // The Kubernetes versions last seen in the cluster. They are kept in private state, so that a plan without a refresh can check skew.
-import type { NodeFacts } from "../../cluster/rollout/facts.js";
-import { clusterVersionProblem, oldestOf, workerVersionProblem } from "../../cluster/rollout/versions.js";
+import type { NodeFacts } from "../../cluster/lifecycle/rollout/facts.js";
+import { clusterVersionProblem, oldestOf, workerVersionProblem } from "../../cluster/lifecycle/rollout/versions.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { Private } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

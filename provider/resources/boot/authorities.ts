@@ -1,9 +1,9 @@
 // How a CA rotation affects boot documents: which CAs a document contains, and which updates must wait for the new ones.
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
-import { generationIn } from "../../cluster/boot/document.js";
-import type { Wait } from "../../cluster/rollout/group.js";
-import type { UpdateDecision } from "../../cluster/rollout/order.js";
-import { canonicalRevision } from "../../cluster/rollout/verbatim-revision.js";
+import { generationIn } from "../../cluster/lifecycle/boot/document.js";
+import type { Wait } from "../../cluster/lifecycle/rollout/group.js";
+import type { UpdateDecision } from "../../cluster/lifecycle/rollout/order.js";
+import { canonicalRevision } from "../../cluster/lifecycle/rollout/verbatim-revision.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Private } from "../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";

@@ -2,9 +2,9 @@
 // for it forever. The state therefore records which disk the document names. If that disk is lost, the document is rendered again
 // at once with the new disk and no other change, regardless of the revision and the rollout order.
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
-import { generationIn } from "../../cluster/boot/document.js";
-import type { Facts } from "../../cluster/rollout/facts.js";
-import { canonicalRevision } from "../../cluster/rollout/verbatim-revision.js";
+import { generationIn } from "../../cluster/lifecycle/boot/document.js";
+import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
+import { canonicalRevision } from "../../cluster/lifecycle/rollout/verbatim-revision.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, Private } from "../../terraform/framework/resource.js";
 import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";

@@ -2,15 +2,15 @@
 // timestamps, because a value that moves with the clock would change the state file at every plan.
 
 import type { Roster } from "../../../constructs/blueprint/roster.js";
-import type { Facts, NodeFacts } from "../../cluster/rollout/facts.js";
-import { perObject } from "../../cluster/rollout/memo.js";
-import { nodeNamesOf } from "../../cluster/rollout/order.js";
-import { largestListedPool, type PoolSummary, summarizePool } from "../../cluster/rollout/pool-summary.js";
-import { type NotReady, notReadyOf, repairOrder } from "../../cluster/rollout/repair.js";
-import { isCompact } from "../../cluster/rollout/roster.js";
-import { withCanonicalRevisions } from "../../cluster/rollout/verbatim-revision.js";
-import { formatOpening, type Window, windowState } from "../../cluster/rollout/window.js";
-import { describeFailure } from "../../kube/outcome.js";
+import { describeFailure } from "../../clients/kube/outcome.js";
+import type { Facts, NodeFacts } from "../../cluster/lifecycle/rollout/facts.js";
+import { perObject } from "../../cluster/lifecycle/rollout/memo.js";
+import { nodeNamesOf } from "../../cluster/lifecycle/rollout/order.js";
+import { largestListedPool, type PoolSummary, summarizePool } from "../../cluster/lifecycle/rollout/pool-summary.js";
+import { type NotReady, notReadyOf, repairOrder } from "../../cluster/lifecycle/rollout/repair.js";
+import { isCompact } from "../../cluster/lifecycle/rollout/roster.js";
+import { withCanonicalRevisions } from "../../cluster/lifecycle/rollout/verbatim-revision.js";
+import { formatOpening, type Window, windowState } from "../../cluster/lifecycle/rollout/window.js";
 import { equalValues } from "../../terraform/framework/equal.js";
 import type { Context, Private, StateResponse } from "../../terraform/framework/resource.js";
 import type { ObjectValue, Value } from "../../terraform/framework/value.js";

@@ -1,9 +1,9 @@
 // How the rotation of the encryption key or the service account key affects a control plane node's boot document.
 import type { KeyStage } from "../../../constructs/blueprint/api-server.js";
-import type { Facts } from "../../cluster/rollout/facts.js";
-import type { Wait } from "../../cluster/rollout/group.js";
-import { type KeyKind, keyKinds, keysBehind, parseKeyring } from "../../pki/keyring.js";
-import { formatRotation } from "../../pki/rotation.js";
+import { type KeyKind, keyKinds, keysBehind, parseKeyring } from "../../clients/pki/keyring.js";
+import { formatRotation } from "../../clients/pki/rotation.js";
+import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
+import type { Wait } from "../../cluster/lifecycle/rollout/group.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Private } from "../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue, type Value } from "../../terraform/framework/value.js";

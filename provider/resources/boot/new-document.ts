@@ -1,6 +1,6 @@
 // The outputs for a machine that is created or replaced: its boot document, if known, and the attributes that change with it.
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
-import { generationIn } from "../../cluster/boot/document.js";
+import { generationIn } from "../../cluster/lifecycle/boot/document.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import { hasUnknown, type ObjectValue, unknown } from "../../terraform/framework/value.js";
 import type { StoredFacts } from "./facts.js";

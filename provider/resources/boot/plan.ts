@@ -2,12 +2,12 @@
 // inputs that an earlier apply recorded. Terraform's two plan calls therefore agree, even if an input is unknown in the first.
 
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
-import { generationIn } from "../../cluster/boot/document.js";
-import { poolWait, type Wait } from "../../cluster/rollout/group.js";
-import { decideUpdate, type UpdateInput, type WaitCause } from "../../cluster/rollout/order.js";
-import { withSummarizedNodes } from "../../cluster/rollout/pool-summary.js";
-import { canonicalRevision } from "../../cluster/rollout/verbatim-revision.js";
-import { controlPlaneVersionProblem, runningVersions } from "../../cluster/rollout/versions.js";
+import { generationIn } from "../../cluster/lifecycle/boot/document.js";
+import { poolWait, type Wait } from "../../cluster/lifecycle/rollout/group.js";
+import { decideUpdate, type UpdateInput, type WaitCause } from "../../cluster/lifecycle/rollout/order.js";
+import { withSummarizedNodes } from "../../cluster/lifecycle/rollout/pool-summary.js";
+import { canonicalRevision } from "../../cluster/lifecycle/rollout/verbatim-revision.js";
+import { controlPlaneVersionProblem, runningVersions } from "../../cluster/lifecycle/rollout/versions.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import { equalValues } from "../../terraform/framework/equal.js";
 import type { PlanRequest, PlanResponse } from "../../terraform/framework/resource.js";

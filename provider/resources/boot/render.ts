@@ -1,10 +1,10 @@
 // Renders a machine's user-data from the attributes of honest_boot.
 import { etcdNumber, type MachineSpec } from "../../../constructs/blueprint/machine-spec.js";
-import type { LateInputs, RestoreSource } from "../../cluster/boot/document.js";
-import { type Encoding, encodings } from "../../cluster/boot/encode.js";
-import type { BootStage } from "../../cluster/boot/stage.js";
-import { deliveredStage, overBudget, renderUserData, type UserData } from "../../cluster/boot/user-data.js";
-import { newMachineVersionProblem } from "../../cluster/rollout/versions.js";
+import type { LateInputs, RestoreSource } from "../../cluster/lifecycle/boot/document.js";
+import { type Encoding, encodings } from "../../cluster/lifecycle/boot/encode.js";
+import type { BootStage } from "../../cluster/lifecycle/boot/stage.js";
+import { deliveredStage, overBudget, renderUserData, type UserData } from "../../cluster/lifecycle/boot/user-data.js";
+import { newMachineVersionProblem } from "../../cluster/lifecycle/rollout/versions.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import { hasUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
 import { isObject, text, textMap, texts } from "../shared/decode.js";

@@ -2,7 +2,7 @@
 // replace the machine. The NotReady time is computed at refresh, so Terraform's two plan calls agree.
 
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
-import { dueForRepair } from "../../cluster/rollout/repair.js";
+import { dueForRepair } from "../../cluster/lifecycle/rollout/repair.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
 import { isObject } from "../shared/decode.js";

@@ -2,7 +2,7 @@
 // it runs after the old machine was destroyed. Only Read contacts the cluster, once for each process, and it keeps the result in
 // private state.
 
-import { generationIn } from "../../cluster/boot/document.js";
+import { generationIn } from "../../cluster/lifecycle/boot/document.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, PlanRequest, PlanResponse, Resource } from "../../terraform/framework/resource.js";
 import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";

@@ -1,8 +1,8 @@
 // Restoring a control plane node from a snapshot: plan-time checks, the warning, and the restore source for the boot document.
 import { etcdNumber } from "../../../constructs/blueprint/machine-spec.js";
-import type { RestoreSource } from "../../cluster/boot/document.js";
-import type { Facts } from "../../cluster/rollout/facts.js";
-import { list } from "../../cluster/rollout/name-list.js";
+import type { RestoreSource } from "../../cluster/lifecycle/boot/document.js";
+import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
+import { list } from "../../cluster/lifecycle/rollout/name-list.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";

@@ -1,6 +1,6 @@
 // The `roster` attribute of honest_boot.
 import type { Roster } from "../../../constructs/blueprint/roster.js";
-import { desiredRevisions } from "../../cluster/rollout/roster.js";
+import { desiredRevisions } from "../../cluster/lifecycle/rollout/roster.js";
 import { equalValues } from "../../terraform/framework/equal.js";
 import type { ObjectValue, Value } from "../../terraform/framework/value.js";
 import { textMap } from "../shared/decode.js";

@@ -3,12 +3,12 @@
 
 import { createHash } from "node:crypto";
 import type { MachineSpec } from "../../../constructs/blueprint/machine-spec.js";
-import { mostCarriedKeys } from "../../cluster/boot/api-server/encryption.js";
-import type { LateInputs, RestoreSource } from "../../cluster/boot/document.js";
-import { bundleOf } from "../../pki/bundle.js";
-import { createPki } from "../../pki/create.js";
-import { newKeyPair, privateKeyPem } from "../../pki/key.js";
-import { keysInUse } from "../../pki/keyring.js";
+import { bundleOf } from "../../clients/pki/bundle.js";
+import { createPki } from "../../clients/pki/create.js";
+import { newKeyPair, privateKeyPem } from "../../clients/pki/key.js";
+import { keysInUse } from "../../clients/pki/keyring.js";
+import { mostCarriedKeys } from "../../cluster/lifecycle/boot/api-server/encryption.js";
+import type { LateInputs, RestoreSource } from "../../cluster/lifecycle/boot/document.js";
 
 /** The sizes of signatures and keys vary by a few bytes. */
 export const sampleMarginBytes = 64;

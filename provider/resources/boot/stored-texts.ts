@@ -1,5 +1,5 @@
 // Another spelling of a certificate or script is no change, so the plan keeps the stored one. Terraform allows that for any attribute.
-// The stored spelling is also the only record of what a verbatim revision stands for (cluster/rollout/verbatim-revision.ts).
+// The stored spelling is also the only record of what a verbatim revision stands for (cluster/lifecycle/rollout/verbatim-revision.ts).
 import { canonicalJson, type MachineSpec } from "../../../constructs/blueprint/machine-spec.js";
 import { withCanonicalTexts } from "../../../constructs/blueprint/machine-texts.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";

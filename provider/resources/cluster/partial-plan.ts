@@ -3,10 +3,10 @@
 import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
 import { certainProblems } from "../../../constructs/spec/deferred.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import { clusterInputs } from "../../managed/attributes.js";
-import { evaluateCluster } from "../../managed/evaluate.js";
-import { type Json, plainInputs, problemDiagnostics, riskWarnings } from "../../managed/input.js";
-import { parseStoredSpec } from "../../managed/stored-spec.js";
+import { clusterInputs } from "../../composite/attributes.js";
+import { evaluateCluster } from "../../composite/evaluate.js";
+import { type Json, plainInputs, problemDiagnostics, riskWarnings } from "../../composite/input.js";
+import { parseStoredSpec } from "../../composite/stored-spec.js";
 import {
   incompletePlanWarning,
   isInUnknownObject,
@@ -15,7 +15,7 @@ import {
   parsePartly,
   partlyKnown,
   refusedUnknowns,
-} from "../../managed/unknown-inputs.js";
+} from "../../composite/unknown-inputs.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { PlanResponse } from "../../terraform/framework/resource.js";
 import { type ObjectValue, unknown } from "../../terraform/framework/value.js";

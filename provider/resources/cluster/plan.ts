@@ -2,12 +2,12 @@
 
 import { cloudOf } from "../../../constructs/spec/defaults.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import { clusterInputs } from "../../managed/attributes.js";
-import { hasUnknownInput, parseSpec, plainInputs, problemDiagnostics } from "../../managed/input.js";
-import { evaluatePhases } from "../../managed/migration.js";
-import { empty, storedInventoryOf } from "../../managed/state/checkpoint.js";
-import { parseStoredSpec } from "../../managed/stored-spec.js";
-import { describeReasons } from "../../managed/wait-reason.js";
+import { clusterInputs } from "../../composite/attributes.js";
+import { hasUnknownInput, parseSpec, plainInputs, problemDiagnostics } from "../../composite/input.js";
+import { evaluatePhases } from "../../composite/migration.js";
+import { empty, storedInventoryOf } from "../../composite/state/checkpoint.js";
+import { parseStoredSpec } from "../../composite/stored-spec.js";
+import { describeReasons } from "../../composite/wait-reason.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import { equalOfType } from "../../terraform/framework/equal.js";
 import type { Context, PlanRequest, PlanResponse } from "../../terraform/framework/resource.js";

@@ -1,11 +1,11 @@
 // honest_cluster: a whole cluster as one Terraform resource.
 
-import { clusterInputs } from "../../managed/attributes.js";
-import { parseSpec, plainInputs, problemDiagnostics, riskWarnings } from "../../managed/input.js";
-import { evaluatePhases } from "../../managed/migration.js";
-import { clusterType } from "../../managed/resource-types.js";
-import { placeOf } from "../../managed/state/paths.js";
-import { parseStoredSpec } from "../../managed/stored-spec.js";
+import { clusterInputs } from "../../composite/attributes.js";
+import { parseSpec, plainInputs, problemDiagnostics, riskWarnings } from "../../composite/input.js";
+import { evaluatePhases } from "../../composite/migration.js";
+import { clusterType } from "../../composite/resource-types.js";
+import { placeOf } from "../../composite/state/paths.js";
+import { parseStoredSpec } from "../../composite/stored-spec.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
 import { appliedValues, clusterValues, gatewayOf } from "../composite/cluster-values.js";

@@ -1,6 +1,6 @@
 // Schema of honest_cluster: the spec's fields and the computed attributes.
 
-import { clusterInputs } from "../../managed/attributes.js";
+import { clusterInputs } from "../../composite/attributes.js";
 import type { Schema } from "../../terraform/framework/schema.js";
 import { costAttribute } from "../composite/cost.js";
 import { handleAttribute } from "../composite/handle.js";

@@ -1,10 +1,10 @@
 // estimated_monthly_cost of the managed resources. It follows from the inputs alone, so it is known at plan time.
 import { estimateCost, estimateNodeGroupCost } from "../../../constructs/iaas/cost/estimate.js";
 import type { MonthlyCost } from "../../../constructs/spec/cost.js";
-import { clusterInputs, nodeGroupInputs } from "../../managed/attributes.js";
-import { type Json, plainInputs } from "../../managed/input.js";
-import { clusterType } from "../../managed/resource-types.js";
-import { parsePartly, partlyKnown } from "../../managed/unknown-inputs.js";
+import { clusterInputs, nodeGroupInputs } from "../../composite/attributes.js";
+import { type Json, plainInputs } from "../../composite/input.js";
+import { clusterType } from "../../composite/resource-types.js";
+import { parsePartly, partlyKnown } from "../../composite/unknown-inputs.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";

@@ -1,6 +1,6 @@
 // Defers the deletion of cluster objects that node groups still reference.
 import type { VendorResource } from "../../../constructs/iaas/resource.js";
-import type { Inventory } from "../../managed/instance.js";
+import type { Inventory } from "../../composite/instance.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 
 /**

@@ -1,11 +1,11 @@
 // Destroys a cluster or node group: first untracked objects from interrupted runs, then the objects in the state.
 import type { VendorResource } from "../../../constructs/iaas/resource.js";
-import { withTimeLimit } from "../../kube/time-limit.js";
-import { Account } from "../../managed/account.js";
-import { applyAll } from "../../managed/apply.js";
-import { type Inventory, InventoryWriter } from "../../managed/instance.js";
-import { planAll } from "../../managed/plan.js";
-import { deduplicate } from "../../managed/refresh.js";
+import { withTimeLimit } from "../../clients/kube/time-limit.js";
+import { Account } from "../../composite/account.js";
+import { applyAll } from "../../composite/apply.js";
+import { type Inventory, InventoryWriter } from "../../composite/instance.js";
+import { planAll } from "../../composite/plan.js";
+import { deduplicate } from "../../composite/refresh.js";
 import {
   currentInventory,
   deleteCheckpoint,
@@ -13,11 +13,11 @@ import {
   inventoryText,
   type StoredInventory,
   storedInventoryOf,
-} from "../../managed/state/checkpoint.js";
-import { checkpointWriter } from "../../managed/state/checkpoint-writer.js";
-import { checkpointFolder, type Owner } from "../../managed/state/paths.js";
-import type { Vendor, VendorOf } from "../../managed/vendor.js";
-import { catchVendorErrors } from "../../managed/vendor-errors.js";
+} from "../../composite/state/checkpoint.js";
+import { checkpointWriter } from "../../composite/state/checkpoint-writer.js";
+import { checkpointFolder, type Owner } from "../../composite/state/paths.js";
+import type { Vendor, VendorOf } from "../../composite/vendor.js";
+import { catchVendorErrors } from "../../composite/vendor-errors.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -2,14 +2,14 @@
 // apply: transient failures are retried and others are logged.
 import type { Member } from "../../../constructs/blueprint/blueprint.js";
 import { type Clock, systemClock } from "../../base/clock.js";
-import type { KubeClient } from "../../kube/client.js";
-import { type ClusterEvent, recordEvent } from "../../kube/event.js";
-import { describeFailure } from "../../kube/outcome.js";
-import { isTransient } from "../../kube/poll.js";
-import type { StepResult } from "../../managed/apply.js";
-import type { InventoryWriter } from "../../managed/instance.js";
-import { barrierType, bootType, nodeType } from "../../managed/resource-types.js";
-import { describeReasons, type WaitReason } from "../../managed/wait-reason.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import { type ClusterEvent, recordEvent } from "../../clients/kube/event.js";
+import { describeFailure } from "../../clients/kube/outcome.js";
+import { isTransient } from "../../clients/kube/poll.js";
+import type { StepResult } from "../../composite/apply.js";
+import type { InventoryWriter } from "../../composite/instance.js";
+import { barrierType, bootType, nodeType } from "../../composite/resource-types.js";
+import { describeReasons, type WaitReason } from "../../composite/wait-reason.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { accessFrom, isWholeAccess } from "../shared/access.js";
 import { text } from "../shared/decode.js";

@@ -2,10 +2,10 @@
 // cluster the machines of another, and continuing would overwrite the only record of them.
 import { existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import { Account } from "../../managed/account.js";
-import { InventoryWriter } from "../../managed/instance.js";
-import { refreshAll } from "../../managed/refresh.js";
-import { tracksCluster } from "../../managed/resource-types.js";
+import { Account } from "../../composite/account.js";
+import { InventoryWriter } from "../../composite/instance.js";
+import { refreshAll } from "../../composite/refresh.js";
+import { tracksCluster } from "../../composite/resource-types.js";
 import {
   type Checkpoint,
   findInventory,
@@ -15,8 +15,8 @@ import {
   sameLineage,
   storedInventoryOf,
   takeOverPath,
-} from "../../managed/state/checkpoint.js";
-import { dataPath } from "../../managed/state/paths.js";
+} from "../../composite/state/checkpoint.js";
+import { dataPath } from "../../composite/state/paths.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

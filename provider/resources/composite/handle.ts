@@ -2,8 +2,8 @@
 // objects before the cluster exists. `trust` holds the values known only after apply, such as keys and IDs.
 import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
 import { attributeJson } from "../../base/json-text.js";
-import type { Json } from "../../managed/input.js";
-import { attributeAt, type LookUp } from "../../managed/resolve.js";
+import type { Json } from "../../composite/input.js";
+import { attributeAt, type LookUp } from "../../composite/resolve.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import { hasUnknown, isUnknown, type ObjectValue, type Unknown, unknown, type Value } from "../../terraform/framework/value.js";
 import { isObject } from "../shared/decode.js";

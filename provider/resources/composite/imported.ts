@@ -2,15 +2,15 @@
 // is `bundle:prod.bundle#workers`.
 import { randomUUID } from "node:crypto";
 import { poolName } from "../../../constructs/spec/original-name.js";
-import { conformToSchema } from "../../managed/conform.js";
-import type { Evaluated } from "../../managed/evaluate.js";
-import { type Bundle, type Parts, partsOf } from "../../managed/handover/bundle.js";
-import { readBundle } from "../../managed/handover/file.js";
-import { inventoryFor } from "../../managed/handover/managed-inventory.js";
-import { passphraseFrom } from "../../managed/handover/passphrase.js";
-import { HandoverFailed, wordProblem } from "../../managed/handover/problem.js";
-import { nodeGroupType } from "../../managed/resource-types.js";
-import { inventoryText } from "../../managed/state/checkpoint.js";
+import { conformToSchema } from "../../composite/conform.js";
+import type { Evaluated } from "../../composite/evaluate.js";
+import { type Bundle, type Parts, partsOf } from "../../composite/handover/bundle.js";
+import { readBundle } from "../../composite/handover/file.js";
+import { inventoryFor } from "../../composite/handover/managed-inventory.js";
+import { passphraseFrom } from "../../composite/handover/passphrase.js";
+import { HandoverFailed, wordProblem } from "../../composite/handover/problem.js";
+import { nodeGroupType } from "../../composite/resource-types.js";
+import { inventoryText } from "../../composite/state/checkpoint.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import { fillDefaults } from "../../terraform/framework/plan.js";
 import type { Context, StateResponse } from "../../terraform/framework/resource.js";

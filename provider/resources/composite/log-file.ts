@@ -2,7 +2,7 @@
 // a pipeline can follow the log from its first line.
 import { appendFileSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
-import { dataPath } from "../../managed/state/paths.js";
+import { dataPath } from "../../composite/state/paths.js";
 import type { Context } from "../../terraform/framework/resource.js";
 
 export const logPath = (name: string): string => dataPath(`${name}.log`);

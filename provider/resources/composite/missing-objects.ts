@@ -1,8 +1,8 @@
 // Detects that all of a cluster's objects are missing. Wrong credentials look the same: clouds answer "not found" for objects that the
 // caller may not see, and most do not report the caller's account.
 
-import type { Inventory, InventoryWriter } from "../../managed/instance.js";
-import { tracksCluster } from "../../managed/resource-types.js";
+import type { Inventory, InventoryWriter } from "../../composite/instance.js";
+import { tracksCluster } from "../../composite/resource-types.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 
 /** The number of cloud objects if all of them are missing, otherwise 0. */

@@ -9,8 +9,8 @@ import type { Problem } from "../../../constructs/spec/problem.js";
 import { holdsReference } from "../../../constructs/spec/reference.js";
 import { networkRules, workersAtMost } from "../../../constructs/spec/rules/networks.js";
 import { subnetRules, workersIn } from "../../../constructs/spec/rules/subnets.js";
-import { type Json, problemDiagnostics } from "../../managed/input.js";
-import { partlyKnown } from "../../managed/unknown-inputs.js";
+import { type Json, problemDiagnostics } from "../../composite/input.js";
+import { partlyKnown } from "../../composite/unknown-inputs.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
 

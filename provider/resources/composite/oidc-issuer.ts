@@ -2,7 +2,7 @@
 import { oidcProviderName } from "../../../constructs/iaas/aws/workload-identity.js";
 import { pkiName } from "../../../constructs/iaas/honest-resources.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import { attributeAt, type LookUp } from "../../managed/resolve.js";
+import { attributeAt, type LookUp } from "../../composite/resolve.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import { unknown, type Value } from "../../terraform/framework/value.js";
 

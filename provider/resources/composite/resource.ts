@@ -1,9 +1,9 @@
 // The Terraform lifecycle that honest_cluster and honest_node_group share.
 
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import type { InventoryWriter } from "../../managed/instance.js";
-import { checkpointFolder, checkpointFolderOf, type Owner } from "../../managed/state/paths.js";
-import { lockCluster } from "../../managed/state/run-lock.js";
+import type { InventoryWriter } from "../../composite/instance.js";
+import { checkpointFolder, checkpointFolderOf, type Owner } from "../../composite/state/paths.js";
+import { lockCluster } from "../../composite/state/run-lock.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, PlanRequest, PlanResponse, Resource, StateResponse } from "../../terraform/framework/resource.js";
 import type { Schema } from "../../terraform/framework/schema.js";

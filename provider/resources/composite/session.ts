@@ -3,9 +3,9 @@
 import { mappingOf } from "../../../constructs/iaas/registry.js";
 import { cloudOf } from "../../../constructs/spec/defaults.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import type { Account } from "../../managed/account.js";
-import { inProcessVendor } from "../../managed/in-process.js";
-import type { Vendor, VendorOf } from "../../managed/vendor.js";
+import type { Account } from "../../composite/account.js";
+import { inProcessVendor } from "../../composite/in-process.js";
+import type { Vendor, VendorOf } from "../../composite/vendor.js";
 import type { Context, Resource } from "../../terraform/framework/resource.js";
 import type { ExecutorTiming } from "../../terraform/shim/run.js";
 import { VendorProblem } from "../../terraform/shim/vendor.js";

@@ -1,8 +1,8 @@
 // Spellings of the managed resources' inputs, and the version that they resolve to.
 import { normalize } from "../../../constructs/spec/normalize.js";
 import { baseUrl } from "../../../constructs/spec/spellings.js";
-import { nodeGroupSchema } from "../../managed/attributes.js";
-import { nodeGroupType } from "../../managed/resource-types.js";
+import { nodeGroupSchema } from "../../composite/attributes.js";
+import { nodeGroupType } from "../../composite/resource-types.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
 import { isObject, text } from "../shared/decode.js";

@@ -1,8 +1,8 @@
 // What an operation of a managed resource works on: the desired objects, or a resource in the state.
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import type { Phased } from "../../managed/migration.js";
-import type { LookUp } from "../../managed/resolve.js";
-import type { Owner } from "../../managed/state/paths.js";
+import type { Phased } from "../../composite/migration.js";
+import type { LookUp } from "../../composite/resolve.js";
+import type { Owner } from "../../composite/state/paths.js";
 
 export interface Desired extends Phased {
   /** Identifies the resource in file names and messages: "prod", "prod-workers". */

@@ -1,10 +1,10 @@
-// Reports untracked objects during the plan and refresh of a managed resource. See provider/managed/untracked.ts.
+// Reports untracked objects during the plan and refresh of a managed resource. See provider/composite/untracked.ts.
 
-import { type Inventory, nothing } from "../../managed/instance.js";
-import type { Plan } from "../../managed/plan.js";
-import type { Refreshed } from "../../managed/refresh.js";
-import { findNameConflicts, findUnownedCreates, findUntracked, type SearchInput, type SweepInput } from "../../managed/untracked.js";
-import { catchVendorErrors } from "../../managed/vendor-errors.js";
+import { type Inventory, nothing } from "../../composite/instance.js";
+import type { Plan } from "../../composite/plan.js";
+import type { Refreshed } from "../../composite/refresh.js";
+import { findNameConflicts, findUnownedCreates, findUntracked, type SearchInput, type SweepInput } from "../../composite/untracked.js";
+import { catchVendorErrors } from "../../composite/vendor-errors.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import type { Desired } from "./target.js";

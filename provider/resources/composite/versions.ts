@@ -1,7 +1,7 @@
 // Reads the nodes' Kubernetes versions from the cluster.
 
-import type { InventoryWriter } from "../../managed/instance.js";
-import { nodeType } from "../../managed/resource-types.js";
+import type { InventoryWriter } from "../../composite/instance.js";
+import { nodeType } from "../../composite/resource-types.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import type { Value } from "../../terraform/framework/value.js";
 import { accessFrom } from "../shared/access.js";

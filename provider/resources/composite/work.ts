@@ -1,18 +1,18 @@
 // Plan, apply and refresh of a managed resource's objects.
 import { randomUUID } from "node:crypto";
 import { mappingOf } from "../../../constructs/iaas/registry.js";
-import { withTimeLimit } from "../../kube/time-limit.js";
-import { Account } from "../../managed/account.js";
-import type { Action } from "../../managed/change.js";
-import { blocksOf, deposedSuffix, forecast } from "../../managed/forecast.js";
-import { type Inventory, InventoryWriter } from "../../managed/instance.js";
-import { bothPhasesSteps, firstPhase } from "../../managed/migration.js";
-import { type Plan, planAll } from "../../managed/plan.js";
-import { planAhead } from "../../managed/plan-ahead.js";
-import { pendingOf, type Reconciled, reasonsOf, reconcile } from "../../managed/reconcile.js";
-import { deduplicate, refreshAll } from "../../managed/refresh.js";
-import { tracksCluster } from "../../managed/resource-types.js";
-import { whenTerraformIsDone } from "../../managed/state/at-exit.js";
+import { withTimeLimit } from "../../clients/kube/time-limit.js";
+import { Account } from "../../composite/account.js";
+import type { Action } from "../../composite/change.js";
+import { blocksOf, deposedSuffix, forecast } from "../../composite/forecast.js";
+import { type Inventory, InventoryWriter } from "../../composite/instance.js";
+import { bothPhasesSteps, firstPhase } from "../../composite/migration.js";
+import { type Plan, planAll } from "../../composite/plan.js";
+import { planAhead } from "../../composite/plan-ahead.js";
+import { pendingOf, type Reconciled, reasonsOf, reconcile } from "../../composite/reconcile.js";
+import { deduplicate, refreshAll } from "../../composite/refresh.js";
+import { tracksCluster } from "../../composite/resource-types.js";
+import { whenTerraformIsDone } from "../../composite/state/at-exit.js";
 import {
   currentInventory,
   empty,
@@ -21,12 +21,12 @@ import {
   markAnswered,
   type StoredInventory,
   storedInventoryOf,
-} from "../../managed/state/checkpoint.js";
-import { checkpointWriter } from "../../managed/state/checkpoint-writer.js";
-import { checkpointFolder, checkpointFolderOf } from "../../managed/state/paths.js";
-import { waitForOrphanedProvider } from "../../managed/state/run-lock.js";
-import { stepsOf } from "../../managed/steps.js";
-import { describeReasons, type WaitReason } from "../../managed/wait-reason.js";
+} from "../../composite/state/checkpoint.js";
+import { checkpointWriter } from "../../composite/state/checkpoint-writer.js";
+import { checkpointFolder, checkpointFolderOf } from "../../composite/state/paths.js";
+import { waitForOrphanedProvider } from "../../composite/state/run-lock.js";
+import { stepsOf } from "../../composite/steps.js";
+import { describeReasons, type WaitReason } from "../../composite/wait-reason.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";

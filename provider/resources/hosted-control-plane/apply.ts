@@ -1,14 +1,15 @@
 // Create, update, read and delete of honest_hosted_control_plane.
-import { memberObjects } from "../../cluster/hosted/layout.js";
-import { describeUnready, type MemberState, readMembers } from "../../cluster/hosted/observe.js";
-import { type Operation, retrying } from "../../cluster/hosted/operation.js";
-import { applySettings, reconcile } from "../../cluster/hosted/reconcile.js";
-import { deleteControlPlane } from "../../cluster/hosted/remove.js";
-import { expandVolumes, readClaims } from "../../cluster/hosted/volumes.js";
-import { oldestOf } from "../../cluster/rollout/versions.js";
-import { formatOpening, windowState } from "../../cluster/rollout/window.js";
-import { secret } from "../../kube/object.js";
-import { describeFailure, type Failure } from "../../kube/outcome.js";
+
+import { secret } from "../../clients/kube/object.js";
+import { describeFailure, type Failure } from "../../clients/kube/outcome.js";
+import { memberObjects } from "../../cluster/hosted/members/layout.js";
+import { describeUnready, type MemberState, readMembers } from "../../cluster/hosted/members/observe.js";
+import { type Operation, retrying } from "../../cluster/hosted/members/operation.js";
+import { applySettings, reconcile } from "../../cluster/hosted/members/reconcile.js";
+import { deleteControlPlane } from "../../cluster/hosted/members/remove.js";
+import { expandVolumes, readClaims } from "../../cluster/hosted/members/volumes.js";
+import { oldestOf } from "../../cluster/lifecycle/rollout/versions.js";
+import { formatOpening, windowState } from "../../cluster/lifecycle/rollout/window.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, DeleteRequest, ReadRequest, StateResponse } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -2,14 +2,14 @@
 import type { ApiServerSpec } from "../../../constructs/blueprint/api-server.js";
 import { type HostedSize, type MemberLetter, memberLetters } from "../../../constructs/spec/hosted-names.js";
 import type { Issuer } from "../../../constructs/spec/rules/oidc.js";
-import { parsePki, type RestoreSource, shutdownDelaySeconds } from "../../cluster/boot/document.js";
-import { backupSecret } from "../../cluster/core/backup.js";
-import { oidcObjects } from "../../cluster/core/oidc.js";
-import { policyObject } from "../../cluster/core/policy.js";
-import { record } from "../../cluster/facts/node-status.js";
-import type { ControlPlaneInput, Placement, PodInput } from "../../cluster/hosted/input.js";
-import { type Revision, revisionOf } from "../../cluster/hosted/objects.js";
-import type { KubeObject } from "../../kube/object.js";
+import type { KubeObject } from "../../clients/kube/object.js";
+import { backupSecret } from "../../cluster/components/backup.js";
+import { oidcObjects } from "../../cluster/components/oidc.js";
+import { policyObject } from "../../cluster/components/policy.js";
+import type { ControlPlaneInput, Placement, PodInput } from "../../cluster/hosted/members/input.js";
+import { type Revision, revisionOf } from "../../cluster/hosted/members/objects.js";
+import { parsePki, type RestoreSource, shutdownDelaySeconds } from "../../cluster/lifecycle/boot/document.js";
+import { record } from "../../cluster/lifecycle/facts/node-status.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { backupKeys, backupPolicy } from "../barrier/backup.js";
 import { certificatePolicy } from "../barrier/certificates.js";
@@ -92,6 +92,6 @@ export function controlPlaneInput(value: ObjectValue, prior: ObjectValue | null)
 }
 
 export async function desiredRevision(value: ObjectValue): Promise<Revision> {
-  const { agentSources, memberSources } = await import("../../cluster/boot/gen/cloud-init-sources.js");
+  const { agentSources, memberSources } = await import("../../cluster/lifecycle/boot/gen/cloud-init-sources.js");
   return revisionOf(podInput(value), { ...agentSources, ...memberSources });
 }

@@ -1,7 +1,8 @@
 // The plan of honest_hosted_control_plane: refuses what would lose data or trust, and decides whether a restart waits for the window.
-import { parsePki } from "../../cluster/boot/document.js";
-import { controlPlaneVersionProblem, type Running } from "../../cluster/rollout/versions.js";
-import { keyKinds } from "../../pki/keyring.js";
+
+import { keyKinds } from "../../clients/pki/keyring.js";
+import { parsePki } from "../../cluster/lifecycle/boot/document.js";
+import { controlPlaneVersionProblem, type Running } from "../../cluster/lifecycle/rollout/versions.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import { equalValues } from "../../terraform/framework/equal.js";
 import { proposePlan } from "../../terraform/framework/plan.js";

@@ -2,16 +2,16 @@
 import { isIPv4 } from "node:net";
 import { memberSizes } from "../../../constructs/spec/hosted-names.js";
 import { hostedFlagProblems } from "../../../constructs/spec/rules/hosted-flags.js";
-import { parsePki } from "../../cluster/boot/document.js";
+import { parsePki } from "../../cluster/lifecycle/boot/document.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { ObjectValue, Value } from "../../terraform/framework/value.js";
 import { backupProblems } from "../barrier/backup.js";
 import { certificateProblems } from "../barrier/certificates.js";
-import { asDiagnostic, oidc } from "../barrier/parts/access.js";
+import { oidc } from "../barrier/parts/access.js";
 import { auditTarget } from "../barrier/parts/audit.js";
 import { apiServerChecks, type Check, checked, network, oneOf, restoreChecks, whole, windowChecks } from "../boot/validate.js";
 import { badTimeouts, isObject } from "../shared/decode.js";
-import { badTimeout } from "../shared/messages.js";
+import { asDiagnostic, badTimeout } from "../shared/messages.js";
 
 const matching = (isValid: (text: string) => boolean, what: string) => (value: Value) => {
   const wrong = [value].flat().find((one) => typeof one === "string" && !isValid(one));

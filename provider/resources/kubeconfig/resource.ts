@@ -52,7 +52,7 @@ export const honestKubeconfig: EphemeralResource = {
     const cluster = String(config.cluster);
     const user = text(config.user) ?? "honest-paas:terraform";
     const groups = texts(config.groups);
-    const { issueClient } = await import("../../pki/issue.js");
+    const { issueClient } = await import("../../clients/pki/issue.js");
     const { cert, key } = await issueClient({
       caCert: access.client_ca_cert,
       caKey: access.client_ca_key,

@@ -5,13 +5,13 @@ import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { componentImages } from "../../../constructs/spec/component-images.js";
+import { cacheRoot } from "../../clients/mirror/cache.js";
+import { mirrorExtraImages } from "../../clients/mirror/extra-images.js";
+import { imageArchive } from "../../clients/mirror/image-archive.js";
+import { tarOf } from "../../clients/mirror/tar.js";
 import type { Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import { archivePath, type StoredImage, storeImage } from "../../clouds/local/image-store.js";
-import { cacheRoot } from "../../mirror/cache.js";
-import { mirrorExtraImages } from "../../mirror/extra-images.js";
-import { imageArchive } from "../../mirror/image-archive.js";
-import { tarOf } from "../../mirror/tar.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { text } from "../shared/decode.js";
 

@@ -7,7 +7,7 @@ import { text } from "../shared/decode.js";
 /** Does nothing for a third-party image; if that is missing, the create reports it. */
 export async function ensureImage(engine: Engine, tag: string, context: Context): Promise<void> {
   await context.once(`machine-image:${tag}`, async () => {
-    const { ensureMachineImage, recipeLabel, versionOfTag } = await import("../../mirror/machine-image.js");
+    const { ensureMachineImage, recipeLabel, versionOfTag } = await import("../../clients/mirror/machine-image.js");
     if (versionOfTag(tag) === undefined) return;
     // An image from another release lacks the container images that this release pins. One without a recipe label is the user's.
     const labels = await engine.imageLabels(tag);

@@ -1,12 +1,12 @@
 // Puts the Node.js image into the Docker Engine, for the container of honest_local_api.
 import { componentImages } from "../../../constructs/spec/component-images.js";
+import { cacheRoot } from "../../clients/mirror/cache.js";
+import { mirrorExtraImages } from "../../clients/mirror/extra-images.js";
+import type { MirroredImage } from "../../clients/mirror/oci.js";
+import { tarOf } from "../../clients/mirror/tar.js";
 import type { Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import { loadImage } from "../../clouds/local/image.js";
-import { cacheRoot } from "../../mirror/cache.js";
-import { mirrorExtraImages } from "../../mirror/extra-images.js";
-import type { MirroredImage } from "../../mirror/oci.js";
-import { tarOf } from "../../mirror/tar.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { text } from "../shared/decode.js";
 

@@ -1,9 +1,10 @@
 // Shares one Docker client per provider process and converts its errors to diagnostics. An unreachable Docker Engine is an error in an
 // apply and a warning in a read. It never means that an object was deleted.
+
+import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import { createEngine, defaultHost, type Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import { explainNoSpace, isNoSpace } from "../../clouds/local/free-space.js";
-import { withTimeLimit } from "../../kube/time-limit.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, StateResponse } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

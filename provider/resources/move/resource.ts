@@ -1,11 +1,11 @@
 // honest_move. It depends on both places, so Terraform deletes neither before this resource has let go.
 import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
-import { agentObject } from "../../cluster/core/agent.js";
-import { readFacts } from "../../cluster/facts/read.js";
-import { whileDelivering } from "../../cluster/membership/boot-delivery.js";
-import { shardsOf } from "../../cluster/move/places.js";
-import { describeTarget, migrationOf } from "../../cluster/rollout/migration-lease.js";
-import { describeFailure } from "../../kube/outcome.js";
+import { describeFailure } from "../../clients/kube/outcome.js";
+import { agentObject } from "../../cluster/components/agent.js";
+import { shardsOf } from "../../cluster/hosted/move/places.js";
+import { readFacts } from "../../cluster/lifecycle/facts/read.js";
+import { whileDelivering } from "../../cluster/lifecycle/membership/boot-delivery.js";
+import { describeTarget, migrationOf } from "../../cluster/lifecycle/rollout/migration-lease.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, DeleteRequest, Resource, StateResponse } from "../../terraform/framework/resource.js";
 import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
@@ -65,7 +65,7 @@ async function run({ prior, planned }: ApplyRequest, context: Context, verb: "cr
   const cluster = String(planned.cluster);
   const state = { ...planned, id: cluster, steps: stepsIn(planned), state: endOf(planned) };
   if (prior && prior.state === state.state && requestOf(prior) === requestOf(planned)) return { state };
-  const { migrate } = await import("../../cluster/move/run.js");
+  const { migrate } = await import("../../cluster/hosted/move/run.js");
   const migration = migrationFrom(planned, context);
   const given = Array.isArray(planned.boot_stages) ? planned.boot_stages : [null];
   const stages = migration.to.kind === "hosted" ? [] : await stagesOf(given, "control-plane");
@@ -106,7 +106,7 @@ async function letGo({ prior, private: marks }: DeleteRequest, context: Context)
     const detail = `Its control plane is migrating to ${target}, and both places may hold etcd's votes. Nothing was deleted. ${finishOrReverse} To delete it all the same, set ${lostVariable}=${cluster} for one run.`;
     return { state: prior, diagnostics: [error("move-unfinished", `Cluster ${cluster} is still migrating`, detail)] };
   }
-  const { withdrawFromNodes, withdrawFromShard } = await import("../../cluster/move/request.js");
+  const { withdrawFromNodes, withdrawFromShard } = await import("../../cluster/hosted/move/request.js");
   const withdrawn = await Promise.all([
     ...(facts.ok ? [withdrawFromNodes(client, call)] : []),
     ...shardsOf(migration).map((place) => withdrawFromShard(cluster, place, call)),

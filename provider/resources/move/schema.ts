@@ -1,6 +1,6 @@
 // Attributes of honest_move, and their decoding.
 import { memberLetters, memberName } from "../../../constructs/spec/hosted-names.js";
-import { type ControlPlanePlace, type Migration, migrationSteps } from "../../cluster/move/places.js";
+import { type ControlPlanePlace, type Migration, migrationSteps } from "../../cluster/hosted/move/places.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import type { Attribute, Schema } from "../../terraform/framework/schema.js";
 import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";

@@ -1,8 +1,8 @@
 // Plan of honest_node_group while one of its inputs, or one of its cluster's, is known only after apply. It never replaces the group.
 import { defaultVersion } from "../../../constructs/spec/version.js";
-import { nodeGroupInputs } from "../../managed/attributes.js";
-import { plainInputs, problemDiagnostics } from "../../managed/input.js";
-import { incompletePlanWarning, mustBeKnown, parsePartly, partlyKnown, refusedUnknowns } from "../../managed/unknown-inputs.js";
+import { nodeGroupInputs } from "../../composite/attributes.js";
+import { plainInputs, problemDiagnostics } from "../../composite/input.js";
+import { incompletePlanWarning, mustBeKnown, parsePartly, partlyKnown, refusedUnknowns } from "../../composite/unknown-inputs.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { PlanResponse } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -3,7 +3,7 @@ import { clusterUsage, quotaWarning, type Usage, withGroup } from "../../../cons
 import { mappingOf } from "../../../constructs/iaas/registry.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import type { Problem } from "../../../constructs/spec/problem.js";
-import { placeOf } from "../../managed/state/paths.js";
+import { placeOf } from "../../composite/state/paths.js";
 import type { Context } from "../../terraform/framework/resource.js";
 
 /**

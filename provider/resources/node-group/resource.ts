@@ -1,9 +1,9 @@
 // honest_node_group: a group of workers as one Terraform resource.
 
-import { nodeGroupInputs } from "../../managed/attributes.js";
-import { poolOf } from "../../managed/group-memory.js";
-import type { Json } from "../../managed/input.js";
-import { nodeGroupType } from "../../managed/resource-types.js";
+import { nodeGroupInputs } from "../../composite/attributes.js";
+import { poolOf } from "../../composite/group-memory.js";
+import type { Json } from "../../composite/input.js";
+import { nodeGroupType } from "../../composite/resource-types.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import { readHandle } from "../composite/handle.js";
 import { managedResource } from "../composite/resource.js";

@@ -1,6 +1,6 @@
 // Schema of honest_node_group: the spec's node group fields, the cluster handle and the computed attributes.
 
-import { nodeGroupInputs } from "../../managed/attributes.js";
+import { nodeGroupInputs } from "../../composite/attributes.js";
 import type { Attribute, Schema } from "../../terraform/framework/schema.js";
 import { costAttribute } from "../composite/cost.js";
 import { clusterAttribute } from "../composite/handle.js";

@@ -1,13 +1,13 @@
 // Create and Update of honest_node.
 
 import { randomBytes } from "node:crypto";
-import { whileDelivering } from "../../cluster/membership/boot-delivery.js";
-import { isClusterReady, isRestored } from "../../cluster/membership/cluster-state.js";
-import { awaitDevices } from "../../cluster/membership/devices.js";
-import { join } from "../../cluster/membership/join.js";
-import type { OperationOptions } from "../../cluster/membership/operation.js";
-import type { KubeClient } from "../../kube/client.js";
-import { describeFailure, type Failure, type Outcome } from "../../kube/outcome.js";
+import type { KubeClient } from "../../clients/kube/client.js";
+import { describeFailure, type Failure, type Outcome } from "../../clients/kube/outcome.js";
+import { whileDelivering } from "../../cluster/lifecycle/membership/boot-delivery.js";
+import { isClusterReady, isRestored } from "../../cluster/lifecycle/membership/cluster-state.js";
+import { awaitDevices } from "../../cluster/lifecycle/membership/devices.js";
+import { join } from "../../cluster/lifecycle/membership/join.js";
+import type { OperationOptions } from "../../cluster/lifecycle/membership/operation.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, StateResponse } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -1,8 +1,9 @@
 // Delete of honest_node: decodes the state, calls the removal and turns its result into diagnostics.
-import type { NodeState, RemovalFailure, RemovalWarning } from "../../cluster/membership/removal-types.js";
-import { removeNode } from "../../cluster/membership/remove.js";
-import { lostMemberMs, shutdownMs } from "../../cluster/membership/shutdown.js";
-import { describeFailure } from "../../kube/outcome.js";
+
+import { describeFailure } from "../../clients/kube/outcome.js";
+import type { NodeState, RemovalFailure, RemovalWarning } from "../../cluster/lifecycle/membership/removal-types.js";
+import { removeNode } from "../../cluster/lifecycle/membership/remove.js";
+import { lostMemberMs, shutdownMs } from "../../cluster/lifecycle/membership/shutdown.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, DeleteRequest, StateResponse } from "../../terraform/framework/resource.js";
 import { text, timeoutMs } from "../shared/decode.js";

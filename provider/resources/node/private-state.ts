@@ -1,6 +1,6 @@
 // The private state that Plan passes to Delete. Only an explicit "leave" means permanent removal. Terraform plans a tainted resource with
 // empty private state, so anything else counts as a replacement.
-import type { RemovalPlan } from "../../cluster/membership/removal-types.js";
+import type { RemovalPlan } from "../../cluster/lifecycle/membership/removal-types.js";
 import type { Private } from "../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
 import { text, texts } from "../shared/decode.js";

@@ -1,7 +1,7 @@
 // honest_node: joins one machine to a cluster, and removes it safely before the machine is deleted.
 
 import { controlPlaneLabels, reservedLabel } from "../../../constructs/spec/rules/reserved-labels.js";
-import { parseTaint } from "../../cluster/membership/labels.js";
+import { parseTaint } from "../../cluster/lifecycle/membership/labels.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -1,7 +1,7 @@
 // Attributes of honest_node and their decoded form.
 import { workerNodeName } from "../../../constructs/blueprint/machine-spec.js";
-import type { Member } from "../../cluster/membership/member.js";
-import type { Access } from "../../kube/access.js";
+import type { Access } from "../../clients/kube/access.js";
+import type { Member } from "../../cluster/lifecycle/membership/member.js";
 import type { Schema } from "../../terraform/framework/schema.js";
 import { type ObjectValue, type Unknown, unknown } from "../../terraform/framework/value.js";
 import { accessAttribute, accessFrom } from "../shared/access.js";

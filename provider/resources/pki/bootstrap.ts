@@ -2,8 +2,8 @@
 // is conclusive, because an unreachable endpoint may be a network failure.
 import { createHash } from "node:crypto";
 import { connect } from "node:tls";
-import { isBootListener } from "../../kube/boot-listener.js";
-import { tunnelTo } from "../../net/proxy.js";
+import { tunnelTo } from "../../base/net/proxy.js";
+import { isBootListener } from "../../clients/kube/boot-listener.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

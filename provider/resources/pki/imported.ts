@@ -1,6 +1,6 @@
 // honest_pki for an adopted cluster: its keys come from a folder, and it has already bootstrapped.
 import { UserError } from "../../base/user-error.js";
-import type { Pki } from "../../pki/create.js";
+import type { Pki } from "../../clients/pki/create.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
@@ -16,7 +16,7 @@ export const importAttributes: Readonly<Record<string, Attribute>> = {
 };
 
 export async function readFolder(folder: string, now: number): Promise<Pki | Diagnostic> {
-  const { importPki } = await import("../../pki/import.js");
+  const { importPki } = await import("../../clients/pki/import.js");
   try {
     return importPki(folder, now);
   } catch (cause) {

@@ -1,7 +1,7 @@
 // The order of the states in which the encryption key and the service account key rotate. Pure.
 import type { KeyStage } from "../../../constructs/blueprint/api-server.js";
-import type { KeyKind } from "../../pki/keyring.js";
-import { formatRotation, nextInstead } from "../../pki/rotation.js";
+import type { KeyKind } from "../../clients/pki/keyring.js";
+import { formatRotation, nextInstead } from "../../clients/pki/rotation.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
 import { isObject } from "../shared/decode.js";

@@ -2,8 +2,8 @@
 import { randomBytes } from "node:crypto";
 import type { KeyStage } from "../../../constructs/blueprint/api-server.js";
 import { toSeconds } from "../../../constructs/spec/duration.js";
-import { newKeyPair, privateKeyPem } from "../../pki/key.js";
-import { type KeyKind, type Keyring, keyKinds, parseKeyring, publicKeyOf, serviceAccountKeys } from "../../pki/keyring.js";
+import { newKeyPair, privateKeyPem } from "../../clients/pki/key.js";
+import { type KeyKind, type Keyring, keyKinds, parseKeyring, publicKeyOf, serviceAccountKeys } from "../../clients/pki/keyring.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Context, Resource } from "../../terraform/framework/resource.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
@@ -84,7 +84,7 @@ async function withNextKey(
   state: ObjectValue,
   context: Context,
 ): Promise<Keyring | string> {
-  const { nodesWithKey } = await import("../../cluster/keys/retire.js");
+  const { nodesWithKey } = await import("../../cluster/lifecycle/keys/retire.js");
   const client = isWholeAccess(state) ? clusterClient(context, accessFrom({ access: state })) : null;
   const [node] = client ? await nodesWithKey(client, kind, step.number, context.signal) : [];
   if (node === undefined) return withNewKey(keyring, kind, step);
@@ -100,7 +100,7 @@ async function withoutOldKey(
   context: Context,
 ): Promise<Keyring | string> {
   if (!isWholeAccess(state)) return "the cluster cannot be checked, because honest_pki has no endpoint. Set it";
-  const { checkServiceAccountKey, retireEncryptionKey } = await import("../../cluster/keys/retire.js");
+  const { checkServiceAccountKey, retireEncryptionKey } = await import("../../cluster/lifecycle/keys/retire.js");
   const client = clusterClient(context, accessFrom({ access: state }));
   const options = operationOptions(context, rewriteLimitMs, { cluster: String(state.cluster) });
   const keys = keyring[kind]?.keys ?? {};

@@ -2,7 +2,7 @@
 
 import { toSeconds } from "../../../constructs/spec/duration.js";
 import { longestBootstrapMinutes, minLifetimeSeconds } from "../../../constructs/spec/rules/certificates.js";
-import { formatRotation, nextRotation } from "../../pki/rotation.js";
+import { formatRotation, nextRotation } from "../../clients/pki/rotation.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
@@ -259,9 +259,9 @@ const unguarded: Resource = {
   },
 
   async create({ planned }, { clock }) {
-    const { createPki } = await import("../../pki/create.js");
-    const { expiryOf } = await import("../../pki/certificate.js");
-    const { bundleOf } = await import("../../pki/bundle.js");
+    const { createPki } = await import("../../clients/pki/create.js");
+    const { expiryOf } = await import("../../clients/pki/certificate.js");
+    const { bundleOf } = await import("../../clients/pki/bundle.js");
     const generation = rotationOf(planned.rotation)?.number ?? 0;
     const imported = typeof planned.import_folder === "string";
     const made = imported

@@ -1,10 +1,10 @@
 // The nodes' progress in a CA rotation at the last refresh. It is kept in the private state of honest_pki, so that a plan without
 // a refresh can use it too.
 
-import type { Facts } from "../../cluster/rollout/facts.js";
-import { oldDocuments, trustLag } from "../../cluster/rollout/trust.js";
-import { describeFailure } from "../../kube/outcome.js";
-import type { Rotation } from "../../pki/rotation.js";
+import { describeFailure } from "../../clients/kube/outcome.js";
+import type { Rotation } from "../../clients/pki/rotation.js";
+import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
+import { oldDocuments, trustLag } from "../../cluster/lifecycle/rollout/trust.js";
 import type { Context, Private } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { accessFrom, isWholeAccess } from "../shared/access.js";

@@ -13,7 +13,7 @@ import {
   type RotationState,
   rotationSet,
   rotationStates,
-} from "../../pki/rotation.js";
+} from "../../clients/pki/rotation.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Private } from "../../terraform/framework/resource.js";
 import { type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";

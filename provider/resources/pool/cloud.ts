@@ -1,9 +1,10 @@
 // The cloud of a pool, as the host that runs Terraform reaches it.
+
+import { machineCloud } from "../../clouds/index.js";
 import { engineMachines } from "../../clouds/local/elastic.js";
 import { registerTemplates } from "../../clouds/local/elastic-templates.js";
-import { machineCloud } from "../../clouds/machines/index.js";
-import type { CloudAccess, MachineCloud } from "../../clouds/machines/port.js";
-import type { PoolDocument } from "../../cluster/pools/document.js";
+import type { CloudAccess, MachineCloud } from "../../clouds/shared/machines.js";
+import type { PoolDocument } from "../../cluster/autoscaling/document.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { ensureImage } from "../local/image.js";
 import { engineOf } from "../local/session.js";

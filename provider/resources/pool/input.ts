@@ -1,12 +1,12 @@
 // Decodes honest_machine_pool into the document that the manager reads.
 import { extraDisks } from "../../../constructs/blueprint/machine.js";
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
-import type { CloudAccess } from "../../clouds/machines/port.js";
-import { generationIn, parsePki } from "../../cluster/boot/document.js";
-import { encodings } from "../../cluster/boot/encode.js";
-import { type RenderedBoot, renderBoot } from "../../cluster/pools/boot-template.js";
-import type { PoolDocument } from "../../cluster/pools/document.js";
-import { packJson, unpackJson } from "../../cluster/pools/store.js";
+import type { CloudAccess } from "../../clouds/shared/machines.js";
+import { type RenderedBoot, renderBoot } from "../../cluster/autoscaling/boot-template.js";
+import type { PoolDocument } from "../../cluster/autoscaling/document.js";
+import { packJson, unpackJson } from "../../cluster/autoscaling/store.js";
+import { generationIn, parsePki } from "../../cluster/lifecycle/boot/document.js";
+import { encodings } from "../../cluster/lifecycle/boot/encode.js";
 import type { ObjectValue, Value } from "../../terraform/framework/value.js";
 import { windowOf } from "../boot/facts.js";
 import { specOf } from "../boot/render.js";

@@ -1,7 +1,8 @@
 // Plans honest_machine_pool. The number of machines never causes a change. A rolling update that the manager can work on does, so that
 // the apply waits for it; a blocked one only causes a warning, as in honest_boot.
-import { generationIn } from "../../cluster/boot/document.js";
-import type { UpdateWait } from "../../cluster/pools/progress.js";
+
+import type { UpdateWait } from "../../cluster/autoscaling/progress.js";
+import { generationIn } from "../../cluster/lifecycle/boot/document.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import { equalValues } from "../../terraform/framework/equal.js";
 import type { PlanRequest, PlanResponse } from "../../terraform/framework/resource.js";

@@ -1,14 +1,15 @@
 // honest_machine_pool: the elastic machines of an autoscaled node group. Like honest_node it comes before honest_barrier, so that a
 // destroy reaches it after the teardown and needs no drain.
+
+import { describeFailure } from "../../clients/kube/outcome.js";
 import { EngineError } from "../../clouds/local/error.js";
-import { parseStage } from "../../cluster/boot/stage.js";
-import { isClusterReady } from "../../cluster/membership/cluster-state.js";
-import type { OperationOptions } from "../../cluster/membership/operation.js";
-import { nodeNameOf } from "../../cluster/pools/names.js";
-import { documentDigest, publishPool } from "../../cluster/pools/publish.js";
-import { awaitPoolUpdate, type PoolState, readPoolState } from "../../cluster/pools/read.js";
-import { type PoolRemovalResult, removePool } from "../../cluster/pools/remove.js";
-import { describeFailure } from "../../kube/outcome.js";
+import { nodeNameOf } from "../../cluster/autoscaling/names.js";
+import { documentDigest, publishPool } from "../../cluster/autoscaling/publish.js";
+import { awaitPoolUpdate, type PoolState, readPoolState } from "../../cluster/autoscaling/read.js";
+import { type PoolRemovalResult, removePool } from "../../cluster/autoscaling/remove.js";
+import { parseStage } from "../../cluster/lifecycle/boot/stage.js";
+import { isClusterReady } from "../../cluster/lifecycle/membership/cluster-state.js";
+import type { OperationOptions } from "../../cluster/lifecycle/membership/operation.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, DeleteRequest, Resource, StateResponse } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -1,7 +1,7 @@
 // Validates honest_machine_pool. What it shares with honest_boot is checked by that resource's code.
-import { hasMachineCloud } from "../../clouds/machines/index.js";
-import { parsePki } from "../../cluster/boot/document.js";
-import { newMachineName } from "../../cluster/pools/names.js";
+import { hasMachineCloud } from "../../clouds/index.js";
+import { newMachineName } from "../../cluster/autoscaling/names.js";
+import { parsePki } from "../../cluster/lifecycle/boot/document.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import { hasUnknown, type ObjectValue, unknown } from "../../terraform/framework/value.js";
 import { inputProblems, specOf } from "../boot/render.js";

@@ -1,6 +1,7 @@
 // Messages of honest_shard and honest_hosted_slot.
-import type { Refusal } from "../../cluster/shard/admission.js";
-import { describeFailure, type Failure } from "../../kube/outcome.js";
+
+import { describeFailure, type Failure } from "../../clients/kube/outcome.js";
+import type { Refusal } from "../../cluster/hosted/shard/admission.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import { version } from "../../version.js";
 import { capital } from "../shared/messages.js";

@@ -1,14 +1,14 @@
 // The attributes of honest_shard that configure its meter and its prices.
 import { auditBucketProblems } from "../../../constructs/spec/rules/audit.js";
 import { UserError } from "../../base/user-error.js";
-import type { hostedMeters } from "../../billing/hosted.js";
-import { parsePricing } from "../../billing/prices.js";
-import { pricingIn } from "../../cluster/usage/attributes.js";
+import { pricingIn } from "../../cluster/hosted/usage/attributes.js";
+import type { hostedMeters } from "../../fleet/billing/hosted.js";
+import { parsePricing } from "../../fleet/billing/prices.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { asDiagnostic } from "../barrier/parts/access.js";
 import { isObject } from "../shared/decode.js";
+import { asDiagnostic } from "../shared/messages.js";
 
 const required = (description: string): Attribute => ({ type: "string", required: true, description });
 const optional = (description: string): Attribute => ({ type: "string", optional: true, description });

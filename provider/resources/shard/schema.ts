@@ -1,7 +1,7 @@
 // Attributes of honest_shard and their decoded form.
 import { maxSlots } from "../../../constructs/spec/hosted-names.js";
-import type { ShardSettings, ShardState } from "../../cluster/shard/settings.js";
-import { pricingIn } from "../../cluster/usage/attributes.js";
+import type { ShardSettings, ShardState } from "../../cluster/hosted/shard/settings.js";
+import { pricingIn } from "../../cluster/hosted/usage/attributes.js";
 import type { Attribute, Schema } from "../../terraform/framework/schema.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { version } from "../../version.js";

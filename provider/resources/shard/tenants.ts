@@ -1,9 +1,10 @@
 // Refuses to destroy a shard or a management cluster that hosts control planes.
-import { record } from "../../cluster/facts/node-status.js";
-import { list } from "../../cluster/rollout/name-list.js";
-import { listClaims } from "../../cluster/shard/slots.js";
-import type { Access } from "../../kube/access.js";
-import { describeFailure, type Failure } from "../../kube/outcome.js";
+
+import type { Access } from "../../clients/kube/access.js";
+import { describeFailure, type Failure } from "../../clients/kube/outcome.js";
+import { listClaims } from "../../cluster/hosted/shard/slots.js";
+import { record } from "../../cluster/lifecycle/facts/node-status.js";
+import { list } from "../../cluster/lifecycle/rollout/name-list.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Context, Private } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";

@@ -1,7 +1,7 @@
 // The `access` attribute, shared by all resources that call the Kubernetes API.
 
 import { canonicalCertificates, canonicalPrivateKey } from "../../../constructs/spec/content/pem.js";
-import type { Access } from "../../kube/access.js";
+import type { Access } from "../../clients/kube/access.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import type { ObjectValue, Value } from "../../terraform/framework/value.js";
 import { isObject, text } from "./decode.js";

@@ -1,6 +1,6 @@
-// The attributes that carry boot stages which do not fit into user-data. cluster/membership/boot-delivery.ts delivers them.
+// The attributes that carry boot stages which do not fit into user-data. cluster/lifecycle/membership/boot-delivery.ts delivers them.
 import type { MachineSpec } from "../../../constructs/blueprint/machine-spec.js";
-import type { BootStage } from "../../cluster/boot/stage.js";
+import type { BootStage } from "../../cluster/lifecycle/boot/stage.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import type { Value } from "../../terraform/framework/value.js";
 
@@ -14,7 +14,7 @@ export const bootStageAttribute = (type: Attribute["type"] & {}, what: string): 
 
 /** Decodes values of honest_boot.boot_stage. "" needs no delivery. null (unset, or older state) may need this release's stage. */
 export async function stagesOf(values: readonly Value[], role: MachineSpec["role"]): Promise<readonly BootStage[]> {
-  const { currentStage, parseStage } = await import("../../cluster/boot/stage.js");
+  const { currentStage, parseStage } = await import("../../cluster/lifecycle/boot/stage.js");
   const stages = values.flatMap((value) => (typeof value === "string" ? (parseStage(value) ?? []) : currentStage(role)));
   return [...new Map(stages.map((stage) => [stage.sha256, stage])).values()];
 }

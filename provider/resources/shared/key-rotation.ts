@@ -1,5 +1,5 @@
 // The error that honest_pki and honest_boot report about the rotation of a key.
-import type { KeyKind } from "../../pki/keyring.js";
+import type { KeyKind } from "../../clients/pki/keyring.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 
 /** What the key is called, and the field of the spec that rotates it. */

@@ -1,7 +1,7 @@
 // Messages that several resources share. Terraform folds warnings with equal summaries into one.
 
 import { type Problem, wordProblem } from "../../../constructs/spec/problem.js";
-import { describeFailure, type Failure } from "../../kube/outcome.js";
+import { describeFailure, type Failure } from "../../clients/kube/outcome.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 
 export const consoleHint =
@@ -33,3 +33,9 @@ export const badTimeout = (verb: string, got: string): Diagnostic =>
   );
 
 export const capital = (sentence: string): string => sentence.charAt(0).toUpperCase() + sentence.slice(1);
+
+/** A problem that a rule of the spec found in an attribute. */
+export function asDiagnostic({ path, message, got, allowed, fix }: Problem): Diagnostic {
+  const more = [got === undefined ? [] : `Got: ${JSON.stringify(got)}.`, allowed ? `Allowed: ${allowed}.` : [], fix ? `Fix: ${fix}.` : []];
+  return error("invalid-value", `Invalid value for ${path.at(-1)}`, [`${path.join(".")} ${message}.`, ...more.flat()].join(" "), path);
+}

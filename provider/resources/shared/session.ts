@@ -1,12 +1,12 @@
 // What the resources in one provider process share about a cluster: a client, one reading of its state, and flags.
 import { createHash } from "node:crypto";
-import { readFacts } from "../../cluster/facts/read.js";
-import type { RunState } from "../../cluster/membership/member.js";
-import type { OperationOptions } from "../../cluster/membership/operation.js";
-import type { Facts } from "../../cluster/rollout/facts.js";
-import type { Access } from "../../kube/access.js";
-import { connect, type KubeClient } from "../../kube/client.js";
-import type { Outcome } from "../../kube/outcome.js";
+import type { Access } from "../../clients/kube/access.js";
+import { connect, type KubeClient } from "../../clients/kube/client.js";
+import type { Outcome } from "../../clients/kube/outcome.js";
+import { readFacts } from "../../cluster/lifecycle/facts/read.js";
+import type { RunState } from "../../cluster/lifecycle/membership/member.js";
+import type { OperationOptions } from "../../cluster/lifecycle/membership/operation.js";
+import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
 import type { Context } from "../../terraform/framework/resource.js";
 
 export const accessKey = ({ endpoint, ca_bundle, client_ca_cert, server_name }: Access): string =>
@@ -18,7 +18,7 @@ export const accessKey = ({ endpoint, ca_bundle, client_ca_cert, server_name }: 
 export const clusterClient = (context: Context, access: Access): KubeClient =>
   context.once(`cluster/client/${accessKey(access)}`, () =>
     connect(access, {
-      issue: async (request) => (await import("../../pki/issue.js")).issueClient(request),
+      issue: async (request) => (await import("../../clients/pki/issue.js")).issueClient(request),
     }),
   );
 

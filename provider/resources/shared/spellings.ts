@@ -19,8 +19,8 @@ import {
   trimmed,
   utcTime,
 } from "../../../constructs/spec/spellings.js";
-import { encodings } from "../../cluster/boot/encode.js";
-import { days } from "../../cluster/rollout/window.js";
+import { encodings } from "../../cluster/lifecycle/boot/encode.js";
+import { days } from "../../cluster/lifecycle/rollout/window.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { type Respelling, respelled } from "./respell.js";

@@ -8,9 +8,9 @@ import {
   priorityClassOf,
   slotServices,
 } from "../../../constructs/spec/hosted-names.js";
-import type { ShardSettings } from "../../cluster/shard/settings.js";
-import { type NodePorts, peerLetters } from "../../cluster/shard/slot-objects.js";
-import type { Tenant } from "../../cluster/shard/slots.js";
+import type { ShardSettings } from "../../cluster/hosted/shard/settings.js";
+import { type NodePorts, peerLetters } from "../../cluster/hosted/shard/slot-objects.js";
+import type { Tenant } from "../../cluster/hosted/shard/slots.js";
 import type { Schema } from "../../terraform/framework/schema.js";
 import { type ObjectValue, unknown } from "../../terraform/framework/value.js";
 import { accessAttribute } from "../shared/access.js";

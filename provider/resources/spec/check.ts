@@ -8,7 +8,7 @@ import { parse } from "../../../constructs/spec/parse.js";
 import { isChartCni } from "../../../constructs/spec/pod-networks.js";
 import type { Problem } from "../../../constructs/spec/problem.js";
 import { pathOf } from "../../../constructs/spec/schema-problem.js";
-import { markAt } from "../../managed/unknown-inputs.js";
+import { markAt } from "../../composite/unknown-inputs.js";
 
 type Path = Problem["path"];
 

@@ -1,9 +1,9 @@
 // A route of /api/v1 is one definition. Validation, authorization, errors, the OpenAPI document and the console's types follow from it.
 import { type Static, type TObject, type TSchema, Type } from "@sinclair/typebox";
+import type { Limits } from "../clusters/limits.js";
 import type { Service } from "../clusters/service.js";
 import type { Action, WideAction } from "../core/permissions.js";
 import type { FindKey } from "../tenancy/keys.js";
-import type { Limits } from "../tenancy/limits.js";
 
 export type Method = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
 

@@ -1,5 +1,6 @@
 // STS AssumeRoleWithWebIdentity: a workload, such as a CI job, trades its OIDC token for a temporary key of a service account.
 import { decodeJwt, errors, type JWTPayload, jwtVerify } from "jose";
+import type { Limits } from "../clusters/limits.js";
 import type { Service } from "../clusters/service.js";
 import { Refusal } from "../core/errors.js";
 import { checkText } from "../core/json.js";
@@ -8,7 +9,6 @@ import { audit } from "../store/audit.js";
 import { accountsOf, trusts } from "../tenancy/accounts.js";
 import { type Issuer, issuersOf } from "../tenancy/issuers.js";
 import { createKey, findCaller } from "../tenancy/keys.js";
-import type { Limits } from "../tenancy/limits.js";
 import { describeFailure, type IssuerClients } from "./issuer-client.js";
 
 export interface WebIdentityRequest {

@@ -1,7 +1,7 @@
 // Usage and cost by day, cluster and meter.
-import type { Charge, UsageRecord } from "../../billing/charges.js";
-import { type Decimal, formatDecimal } from "../../billing/decimal.js";
-import { timestamp } from "../../billing/period.js";
+import type { Charge, UsageRecord } from "../../fleet/billing/charges.js";
+import { type Decimal, formatDecimal } from "../../fleet/billing/decimal.js";
+import { timestamp } from "../../fleet/billing/period.js";
 import type { Database } from "../store/database.js";
 import { readBilling } from "./prices.js";
 import { type ClusterResource, monthUsage, type Selection } from "./usage.js";

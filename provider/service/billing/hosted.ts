@@ -1,5 +1,5 @@
 // Copies the meters of hosted control planes from their shards, and assigns them to projects.
-import type { HostedUsage } from "../../billing/hosted.js";
+import type { HostedUsage } from "../../fleet/billing/hosted.js";
 import type { Database } from "../store/database.js";
 
 /** A shard's figures for an hour only grow, so the newest replace the stored ones, and repeating the call counts nothing twice. */

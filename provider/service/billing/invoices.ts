@@ -1,11 +1,11 @@
 // Invoices. One is computed on request while its month is open, and stored when it closes. The database refuses to change a stored one.
 import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
-import type { Charge, Named } from "../../billing/charges.js";
-import { type Decimal, formatDecimal, roundDecimal } from "../../billing/decimal.js";
-import { focusCsv } from "../../billing/focus.js";
-import { hostedColumns } from "../../billing/hosted.js";
-import { hourMs, monthOf, type Period, timestamp } from "../../billing/period.js";
+import type { Charge, Named } from "../../fleet/billing/charges.js";
+import { type Decimal, formatDecimal, roundDecimal } from "../../fleet/billing/decimal.js";
+import { focusCsv } from "../../fleet/billing/focus.js";
+import { hostedColumns } from "../../fleet/billing/hosted.js";
+import { hourMs, monthOf, type Period, timestamp } from "../../fleet/billing/period.js";
 import type { Log } from "../core/log.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";

@@ -1,9 +1,9 @@
 // An organization's usage and charges in one month, from the stored intervals and the meters of hosted control planes.
-import { type BilledResource, type Charge, chargesOf, type Named, type UsageRecord } from "../../billing/charges.js";
-import { quantityOf } from "../../billing/decimal.js";
-import { hostedRecords } from "../../billing/hosted.js";
-import { hourMs, type Period, timestamp } from "../../billing/period.js";
-import { type PriceList, priceListAt } from "../../billing/prices.js";
+import { type BilledResource, type Charge, chargesOf, type Named, type UsageRecord } from "../../fleet/billing/charges.js";
+import { quantityOf } from "../../fleet/billing/decimal.js";
+import { hostedRecords } from "../../fleet/billing/hosted.js";
+import { hourMs, type Period, timestamp } from "../../fleet/billing/period.js";
+import { type PriceList, priceListAt } from "../../fleet/billing/prices.js";
 import type { Database } from "../store/database.js";
 import { meterOf } from "./metered.js";
 

@@ -5,8 +5,8 @@ import { merged } from "../core/json.js";
 import { isDetached } from "../core/maintenance.js";
 import { type Config, currentConfig, type Resource, type Tags, type Update } from "../core/model.js";
 import { chooseOffering } from "../core/offerings.js";
-import { forgetCluster } from "../fleet/detached.js";
 import { type Change, requireIdle } from "./change.js";
+import { forgetCluster } from "./detached.js";
 import type { Webhook } from "./service.js";
 import { SpecProblems } from "./validate.js";
 

@@ -10,7 +10,7 @@ import { isLocal, type Project } from "../core/project.js";
 import { bindAddress } from "../network/addresses.js";
 import { sharedConfig, slotConfig } from "../network/networks.js";
 import type { Database } from "../store/database.js";
-import { limitCreates } from "../tenancy/limits.js";
+import { limitCreates } from "./limits.js";
 
 export interface Placement {
   readonly clusterId: string;

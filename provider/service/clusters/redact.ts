@@ -1,5 +1,5 @@
 // Hides the operator's secrets in a spec that a tenant reads.
-import { secretNames } from "../../managed/attributes.js";
+import { secretNames } from "../../composite/attributes.js";
 import type { Json, Resource } from "../core/model.js";
 
 /** The operator's settings can hold credentials, and every member of the project can read this HCL. */

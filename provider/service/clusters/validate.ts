@@ -1,11 +1,11 @@
 // Checks a change with the provider's own rules before it is accepted, so that a bad request is refused and does not fail minutes later.
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import type { Problem } from "../../../constructs/spec/problem.js";
-import { parseSpec } from "../../managed/input.js";
+import { parseSpec } from "../../composite/input.js";
 import { clusterArguments } from "../core/configuration.js";
 import type { Resource } from "../core/model.js";
 import { withHandle } from "../core/offerings.js";
-import { sampleHandle } from "../fleet/management-clusters.js";
+import { sampleHandle } from "./management-clusters.js";
 
 /** Paths are those of the spec, without a node group's prefix. Each API words them in its own field names. */
 export class SpecProblems extends Error {

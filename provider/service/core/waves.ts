@@ -1,5 +1,5 @@
 // A rollout's rows as the wave planner sees them.
-import { nextRolloutStep, type Rollout, type RolloutCluster, type RolloutStep } from "../../waves/planner.js";
+import { nextRolloutStep, type Rollout, type RolloutCluster, type RolloutStep } from "../../fleet/waves.js";
 
 export interface Member {
   readonly position: number;

@@ -1,8 +1,9 @@
 // What every job of a cluster needs under its lease, and plans that apply nothing.
+
+import { handleEnvironment } from "../clusters/management-clusters.js";
 import type { Log } from "../core/log.js";
 import { isDetached, isIdle } from "../core/maintenance.js";
 import { type JobResult, jobOf, type Snapshot } from "../core/reconcile.js";
-import { handleEnvironment } from "../fleet/management-clusters.js";
 import { findSnapshot } from "../fleet/own-change.js";
 import type { Run, RunContext, RunStorage } from "../run/port.js";
 import type { Database } from "../store/database.js";

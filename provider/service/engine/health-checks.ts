@@ -1,7 +1,7 @@
 // The health check of every cluster in a shard. It takes no lease, so it goes on during a run.
 import { isDeepStrictEqual } from "node:util";
 import { sql } from "kysely";
-import type { Access } from "../../kube/access.js";
+import type { Access } from "../../clients/kube/access.js";
 import { clusterAddress } from "../core/configuration.js";
 import { healthAfter } from "../core/health.js";
 import { errorText } from "../core/log.js";

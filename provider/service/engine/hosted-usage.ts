@@ -1,12 +1,12 @@
 // Fetches the meters of hosted control planes from each management cluster. One runner of the service does it, once an hour.
 import { sql } from "kysely";
-import { monthOf } from "../../billing/period.js";
-import { readUsage } from "../../cluster/usage/read.js";
-import { connect } from "../../kube/client.js";
-import { issueClient } from "../../pki/issue.js";
+import { connect } from "../../clients/kube/client.js";
+import { issueClient } from "../../clients/pki/issue.js";
+import { readUsage } from "../../cluster/hosted/usage/read.js";
+import { monthOf } from "../../fleet/billing/period.js";
 import { recordHostedUsage } from "../billing/hosted.js";
+import { findHandle } from "../clusters/management-clusters.js";
 import { errorText } from "../core/log.js";
-import { findHandle } from "../fleet/management-clusters.js";
 import { secondsFromNow } from "../store/lease.js";
 import type { Schedules } from "./health-checks.js";
 

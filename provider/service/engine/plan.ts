@@ -1,6 +1,7 @@
 // Makes the plan that a person asked for. It writes nothing but its result, so it needs no lease: an apply checks the state's version.
+
+import { handleEnvironment } from "../clusters/management-clusters.js";
 import { errorText } from "../core/log.js";
-import { handleEnvironment } from "../fleet/management-clusters.js";
 import type { RunStorage } from "../run/port.js";
 import { whileUnavailable } from "../store/database.js";
 import { finishPlan, type Plan, type PlanResult, readPlan, stateVersion } from "../store/plans.js";

@@ -3,7 +3,7 @@ import { setMaxListeners } from "node:events";
 import { sql } from "kysely";
 import semver from "semver";
 import { systemClock } from "../../base/clock.js";
-import { barrierType } from "../../managed/resource-types.js";
+import { barrierType } from "../../composite/resource-types.js";
 import { changeLines } from "../core/health.js";
 import { errorText } from "../core/log.js";
 import type { JobResult, Snapshot } from "../core/reconcile.js";

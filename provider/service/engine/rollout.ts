@@ -1,7 +1,7 @@
 // Advances rollouts. Each step is one transaction that also enqueues the next, so any runner can continue after a crash.
 import { type Selectable, sql } from "kysely";
 import { supportedVersions } from "../../../constructs/spec/version.js";
-import type { RolloutStep } from "../../waves/planner.js";
+import type { RolloutStep } from "../../fleet/waves.js";
 import { Refusal } from "../core/errors.js";
 import { isOlderPatch } from "../core/maintenance.js";
 import { memberName, nextStep, plannerCluster } from "../core/waves.js";

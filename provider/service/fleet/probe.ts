@@ -1,11 +1,12 @@
 // Looks at a cluster through its Kubernetes API, with the credentials in its state. It needs neither Terraform nor the cloud.
-import { isControlPlane, kubeletVersion, poolOf, readiness } from "../../cluster/facts/node-status.js";
-import { readMemberNodes } from "../../cluster/hosted/reports.js";
-import { onDisks } from "../../cluster/snapshots/list.js";
-import type { Access } from "../../kube/access.js";
-import { connect, type KubeClient } from "../../kube/client.js";
-import { describeFailure } from "../../kube/outcome.js";
-import { issueClient } from "../../pki/issue.js";
+
+import type { Access } from "../../clients/kube/access.js";
+import { connect, type KubeClient } from "../../clients/kube/client.js";
+import { describeFailure } from "../../clients/kube/outcome.js";
+import { issueClient } from "../../clients/pki/issue.js";
+import { onDisks } from "../../cluster/backup/list.js";
+import { readMemberNodes } from "../../cluster/lifecycle/facts/member-reports.js";
+import { isControlPlane, kubeletVersion, poolOf, readiness } from "../../cluster/lifecycle/facts/node-status.js";
 import type { Observation } from "../core/health.js";
 
 export type Probe = (access: Access, hosted: boolean, signal: AbortSignal) => Promise<Observation>;

@@ -2,8 +2,8 @@
 import { randomUUID } from "node:crypto";
 import { type Selectable, sql } from "kysely";
 import { isSupported, supportedVersionsText } from "../../../constructs/spec/version.js";
-import { type Window, windowState } from "../../cluster/rollout/window.js";
-import { defaultRolloutPolicy } from "../../waves/planner.js";
+import { type Window, windowState } from "../../cluster/lifecycle/rollout/window.js";
+import { defaultRolloutPolicy } from "../../fleet/waves.js";
 import { minorOf } from "../clusters/lifecycle.js";
 import { invalid, Refusal } from "../core/errors.js";
 import { objectAt, type Resource } from "../core/model.js";

@@ -1,6 +1,6 @@
 // The fleet as /api/v1 and the operator's commands show it.
 import { sql } from "kysely";
-import { planWaves } from "../../waves/planner.js";
+import { planWaves } from "../../fleet/waves.js";
 import { versionOf } from "../clusters/lifecycle.js";
 import { issuesOf, isUnhealthy } from "../core/health.js";
 import { isPending, type Resource } from "../core/model.js";

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { type CheckpointChanges, replicaVariable } from "../../managed/state/replica.js";
+import { type CheckpointChanges, replicaVariable } from "../../composite/state/replica.js";
 import type { RunStorage } from "./port.js";
 
 export interface Backend {

@@ -1,5 +1,5 @@
 // What the engine needs from Terraform. Tests of the APIs and the engine replace it with a fake.
-import type { CheckpointChanges } from "../../managed/state/replica.js";
+import type { CheckpointChanges } from "../../composite/state/replica.js";
 import type { Job, JobResult } from "../core/reconcile.js";
 
 /** One cluster's storage, under its lease. The calls wait while the database is away, and reject once the lease is lost. */

@@ -1,7 +1,7 @@
 // Runs a job with Terraform or OpenTofu in a private folder that is deleted afterwards. Nothing on the runner's disk outlives a job.
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { changesSince, checkpointFiles } from "../../managed/state/replica.js";
+import { changesSince, checkpointFiles } from "../../composite/state/replica.js";
 import { terraform } from "../../terraform/runner/terraform.js";
 import type { Job, JobResult } from "../core/reconcile.js";
 import { stateEntries } from "../core/state.js";

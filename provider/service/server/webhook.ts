@@ -2,7 +2,7 @@
 import type { HttpBindings } from "@hono/node-server";
 import type { Hono } from "hono";
 import { systemClock } from "../../base/clock.js";
-import { expiryOf, type Issued, issueCertificate } from "../../pki/certificate.js";
+import { expiryOf, type Issued, issueCertificate } from "../../clients/pki/certificate.js";
 import { errorText, type Log } from "../core/log.js";
 import type { Database } from "../store/database.js";
 import type { Vault } from "../store/vault.js";

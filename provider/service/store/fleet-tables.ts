@@ -1,7 +1,7 @@
 // The tables of shards, scheduled checks and rollouts, as Kysely sees them.
 import type { ColumnType, Generated } from "kysely";
-import type { Window } from "../../cluster/rollout/window.js";
-import type { RolloutPolicy } from "../../waves/planner.js";
+import type { Window } from "../../cluster/lifecycle/rollout/window.js";
+import type { RolloutPolicy } from "../../fleet/waves.js";
 
 type Jsonb<T> = ColumnType<T, string | null | undefined, string | null>;
 

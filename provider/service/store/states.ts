@@ -1,7 +1,7 @@
 // A cluster's Terraform states and checkpoints, compressed and encrypted.
 import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
-import type { CheckpointChanges } from "../../managed/state/replica.js";
+import type { CheckpointChanges } from "../../composite/state/replica.js";
 import type { Database } from "./database.js";
 import type { Cipher } from "./vault.js";
 

@@ -1,11 +1,10 @@
 // What the operator does with the database's credentials: declare projects, and create and revoke keys.
 import { randomUUID } from "node:crypto";
 import { UserError } from "../../base/user-error.js";
+import { declareManagementCluster } from "../clusters/management-clusters.js";
 import { Refusal } from "../core/errors.js";
 import { newProjectId } from "../core/names.js";
 import type { Principal } from "../core/permissions.js";
-import { requireManagementClusters } from "../fleet/declaration.js";
-import { declareManagementCluster } from "../fleet/management-clusters.js";
 import { createNetwork } from "../network/networks.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";
@@ -13,6 +12,7 @@ import type { Vault } from "../store/vault.js";
 import { putAccount } from "./accounts.js";
 import { encryptCredentials } from "./credentials.js";
 import type { Declaration, OrganizationDeclaration, ProjectDeclaration } from "./declaration.js";
+import { requireManagementClusters } from "./declared-offerings.js";
 import { declareBindings, declareIssuers } from "./declared-people.js";
 import { type AccessKey, createKey } from "./keys.js";
 

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { FlagValues } from "../../../provider/cli/command.js";
-import { clientId, type Issuer, startIssuer } from "../../support/oidc-issuer.js";
-import { callPlugin } from "../../support/oidc-plugin.js";
+import { clientId, type Issuer, startIssuer } from "../../support/programs/oidc-issuer.js";
+import { callPlugin } from "../../support/programs/oidc-plugin.js";
 
 const home = mkdtempSync(join(tmpdir(), "sign-in-"));
 let issuer: Issuer, hasty: Issuer;

@@ -4,8 +4,8 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
-import { findHelm } from "../../../provider/helm/program.js";
-import { runProgram } from "../../../provider/mirror/program.js";
+import { findHelm } from "../../../provider/clients/helm/program.js";
+import { runProgram } from "../../../provider/clients/mirror/program.js";
 import { chartServer, crd, packChart, sampleChart, sha256, writeChart } from "../../support/addons/charts.js";
 import {
   type Addons,
@@ -19,8 +19,8 @@ import {
   objectAt,
   setStatus,
 } from "../../support/addons/cluster.js";
-import { type ApiServer, startApiServer } from "../../support/api-server.js";
-import { freePort } from "../../support/free-port.js";
+import { freePort } from "../../support/harness/free-port.js";
+import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";
 
 const cli = resolve(import.meta.dirname, "../../../dist/cli/honest-paas.js");
 const soon = { timeout: 120_000, interval: 100 };

@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, it } from "vitest";
-import { findHelm, type HelmOptions, helmVersion } from "../../../provider/helm/program.js";
-import { hostArchitecture } from "../../../provider/mirror/artefact.js";
+import { findHelm, type HelmOptions, helmVersion } from "../../../provider/clients/helm/program.js";
+import { hostArchitecture } from "../../../provider/clients/mirror/artefact.js";
 import { type ChartServer, chartServer, sha256 } from "../../support/addons/charts.js";
 
 let dir: string;

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
-import { findHelm } from "../../../provider/helm/program.js";
+import { findHelm } from "../../../provider/clients/helm/program.js";
 import { loadProvider } from "../../../provider/provider.js";
 import { chartServer, crd, packChart, sampleChart, sha256, writeChart } from "../../support/addons/charts.js";
 import {
@@ -15,8 +15,8 @@ import {
   must,
   objectAt,
 } from "../../support/addons/cluster.js";
-import { type ApiServer, startApiServer } from "../../support/api-server.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 
 let api: ApiServer;
 let w: Workspace;

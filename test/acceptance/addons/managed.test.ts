@@ -6,10 +6,10 @@ import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { commands } from "../../../provider/cli/commands.js";
 import { main } from "../../../provider/cli/main.js";
 import { configMapOf, manifestOf } from "../../support/addons/cluster.js";
-import { freePort } from "../../support/free-port.js";
-import { fullSynth, type Program } from "../../support/full-synth.js";
-import { standInCloud } from "../../support/stand-in/cloud.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { standInCloud } from "../../support/fakes/kube/cloud.js";
+import { fullSynth, type Program } from "../../support/fixtures/full-synth.js";
+import { freePort } from "../../support/harness/free-port.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 
 afterEach(() => void vi.unstubAllEnvs());
 

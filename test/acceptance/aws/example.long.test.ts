@@ -8,11 +8,11 @@ import { type Emulator, startEmulator } from "../../support/aws/emulator.js";
 import { objectsOf } from "../../support/aws/objects.js";
 import { awsInstallation } from "../../support/aws/provider.js";
 import { awsSchemaFile, extractAwsSchema } from "../../support/aws/schema.js";
-import { run } from "../../support/demo-project.js";
-import { ec2Stack, zonesOf } from "../../support/ec2-cluster.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
-import { must } from "../../support/user-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { ec2Stack, zonesOf } from "../../support/fixtures/ec2-cluster.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { changes } from "../clouds/fixture.js";
 
 const root = resolve(import.meta.dirname, "../../..");

@@ -10,11 +10,11 @@ import { awsInstallation, awsProvider } from "../../support/aws/provider.js";
 import { kill } from "../../support/chaos/disturb.js";
 import { heldIn } from "../../support/chaos/held.js";
 import { leftovers } from "../../support/chaos/life.js";
-import { ec2Input, zonesOf } from "../../support/ec2-cluster.js";
-import { freePort } from "../../support/free-port.js";
-import { type ManagedFolder, managedFolder } from "../../support/managed-folder.js";
-import { type Agents, follow } from "../../support/stand-in/followed.js";
-import { must } from "../../support/user-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { type Agents, follow } from "../../support/fakes/kube/followed.js";
+import { ec2Input, zonesOf } from "../../support/fixtures/ec2-cluster.js";
+import { freePort } from "../../support/harness/free-port.js";
+import { type ManagedFolder, managedFolder } from "../../support/programs/managed-folder.js";
 
 /** The first request of each type's create; not of a reserved range, which nothing lists. */
 const creates = [

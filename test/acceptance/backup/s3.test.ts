@@ -3,11 +3,11 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import type { S3Place } from "../../../provider/backup/s3.js";
-import { storedSnapshots } from "../../../provider/backup/target.js";
-import { verifySnapshot } from "../../../provider/backup/verify.js";
-import { run } from "../../support/demo-project.js";
-import { type S3Server, s3Program, startS3 } from "../../support/s3-server.js";
+import type { S3Place } from "../../../provider/clients/s3/s3.js";
+import { storedSnapshots } from "../../../provider/clients/s3/target.js";
+import { verifySnapshot } from "../../../provider/clients/s3/verify.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { type S3Server, s3Program, startS3 } from "../../support/programs/s3-server.js";
 
 const agent = resolve(import.meta.dirname, "../../../cloud-init/honest_agent");
 const cli = resolve(import.meta.dirname, "../../../dist/cli/honest-paas.js");

@@ -2,9 +2,9 @@
 import { gunzipSync } from "node:zlib";
 import { afterAll, expect, it, vi } from "vitest";
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
-import { ownDesiredRevision } from "../../../provider/cluster/rollout/roster.js";
-import { createAuthorities } from "../../../provider/pki/create.js";
-import { healthy } from "../../support/facts.js";
+import { createAuthorities } from "../../../provider/clients/pki/create.js";
+import { ownDesiredRevision } from "../../../provider/cluster/lifecycle/rollout/roster.js";
+import { healthy } from "../../support/fixtures/facts.js";
 import { bootStates, changes, fixture, stack, three } from "./fixture.js";
 
 /** Version 0.1.0 differs in that it hashes and renders every text as it is written. */

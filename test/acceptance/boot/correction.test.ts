@@ -2,7 +2,7 @@
 // Whole stacks against a fake cluster.
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { type Fixture, fixture, type Wanted } from "../membership/fixture.js";
-import { fastPolls } from "../pace-gate/fast-polls.js";
+import { fastPolls } from "../rollout/fast-polls.js";
 import { bootStates, changes, flat } from "./fixture.js";
 
 let open: Fixture | undefined;

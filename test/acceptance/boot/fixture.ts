@@ -3,12 +3,12 @@
 import type { MachineSpec } from "../../../constructs/blueprint/machine-spec.js";
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
 import { systemClock } from "../../../provider/base/clock.js";
-import type { Facts } from "../../../provider/cluster/rollout/facts.js";
-import { failed, ok } from "../../../provider/kube/outcome.js";
+import { failed, ok } from "../../../provider/clients/kube/outcome.js";
+import type { Facts } from "../../../provider/cluster/lifecycle/rollout/facts.js";
 import { honestBoot } from "../../../provider/resources/boot/resource.js";
 import { honestPki } from "../../../provider/resources/pki/resource.js";
 import type { Context, Provider, Resource } from "../../../provider/terraform/framework/resource.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 
 export interface Cluster {
   /** null = the API does not answer. */

@@ -2,9 +2,9 @@
 // through the same few runs; each has a source of its own, which is replaced to make the value unknown.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
-import { bundleOf } from "../../../provider/pki/bundle.js";
-import { createPki } from "../../../provider/pki/create.js";
-import { healthy } from "../../support/facts.js";
+import { bundleOf } from "../../../provider/clients/pki/bundle.js";
+import { createPki } from "../../../provider/clients/pki/create.js";
+import { healthy } from "../../support/fixtures/facts.js";
 import { bootStates, changes, type Fixture, fixture, flat, machineSpec } from "./fixture.js";
 
 const pki = createPki("demo", 100);

@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { honestPki } from "../../../provider/resources/pki/resource.js";
 import type { Resource } from "../../../provider/terraform/framework/resource.js";
-import { workspace } from "../../support/terraform.js";
+import { workspace } from "../../support/programs/terraform.js";
 
 const bootstrapped: Resource = {
   ...honestPki,

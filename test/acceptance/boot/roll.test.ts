@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
-import { healthy } from "../../support/facts.js";
+import { healthy } from "../../support/fixtures/facts.js";
 import { bootStates, changes, type Fixture, fixture, flat, stack, three } from "./fixture.js";
 
 const kit = vi.hoisted(() => ({ later: false }));
-vi.mock("../../../provider/cluster/boot/gen/cloud-init-sources.js", async (original) => {
-  const real = await original<typeof import("../../../provider/cluster/boot/gen/cloud-init-sources.js")>();
+vi.mock("../../../provider/cluster/lifecycle/boot/gen/cloud-init-sources.js", async (original) => {
+  const real = await original<typeof import("../../../provider/cluster/lifecycle/boot/gen/cloud-init-sources.js")>();
   return {
     ...real,
     get bootSources() {

@@ -1,7 +1,7 @@
 // The constructs keep a group's workers through a new zone and a new name, under a real Terraform.
 import { expect, it, onTestFinished } from "vitest";
 import type { NodeGroupProps } from "../../../constructs/spec/gen/spec.js";
-import { synth } from "../../support/synth.js";
+import { synth } from "../../support/fixtures/synth.js";
 import { fixture } from "../membership/fixture.js";
 
 it("refuses to move a worker, keeps it with the setting in the error, and renames the group with an empty plan", async () => {

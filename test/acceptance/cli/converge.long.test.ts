@@ -6,7 +6,7 @@ import { systemClock } from "../../../provider/base/clock.js";
 import type { ConvergeEvent } from "../../../provider/cli/converge/event.js";
 import { converge } from "../../../provider/cli/converge/loop.js";
 import { createRunner, filesOf } from "../../../provider/cli/converge/runner.js";
-import { mostDown } from "../../support/stand-in/most-down.js";
+import { mostDown } from "../../support/fakes/kube/most-down.js";
 import type { Wanted } from "../membership/fixture.js";
 import { type Tool, tool } from "./fixture.js";
 

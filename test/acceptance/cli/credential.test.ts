@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { parse } from "yaml";
-import { run } from "../../support/demo-project.js";
-import { createCa } from "../../support/stand-in/certificates.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { createCa } from "../../support/fakes/kube/certificates.js";
 
 const cli = resolve(import.meta.dirname, "../../../dist/cli/honest-paas.js");
 let home = "";

@@ -1,7 +1,7 @@
 // honest-paas doctor as a program, on the state that a real terraform wrote. The causes themselves: unit tests and
 // test/e2e/doctor.long.test.ts.
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { Finding } from "../../../provider/cluster/diagnosis/evidence.js";
+import type { Finding } from "../../../provider/cluster/health/diagnosis/evidence.js";
 import { type Tool, tool } from "./fixture.js";
 
 let t: Tool;

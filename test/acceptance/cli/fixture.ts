@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
 import type { ConvergeEvent } from "../../../provider/cli/converge/event.js";
-import { type ServedProvider, serveProvider } from "../../support/served-provider.js";
+import { type ServedProvider, serveProvider } from "../../support/fakes/providers/served-provider.js";
 import { type Fixture, fixture, type Wanted } from "../membership/fixture.js";
 
 export interface Tool extends Fixture {

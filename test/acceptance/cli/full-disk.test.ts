@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { leftovers, run } from "../../support/demo-project.js";
+import { leftovers, run } from "../../support/clusters/demo-project.js";
 
 const cli = join(import.meta.dirname, "../../../dist/cli/honest-paas.js");
 const dir = mkdtempSync(join(tmpdir(), "hp-full-"));

@@ -2,8 +2,8 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import type { SnapshotList } from "../../../provider/cluster/snapshots/list.js";
-import { putSnapshot, type StandInS3, standInS3 } from "../../support/stand-in-s3.js";
+import type { SnapshotList } from "../../../provider/cluster/backup/list.js";
+import { putSnapshot, type StandInS3, standInS3 } from "../../support/fakes/clouds/s3.js";
 import { type Tool, tool } from "./fixture.js";
 
 const passphrase = "correct horse battery";

@@ -1,6 +1,6 @@
 // honest-paas status as a program, on the state that a real terraform wrote.
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { StatusReport } from "../../../provider/cluster/status/shape.js";
+import type { StatusReport } from "../../../provider/cluster/health/status/shape.js";
 import { type Tool, tool } from "./fixture.js";
 
 let t: Tool;

@@ -3,9 +3,9 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { shellWord } from "../../../provider/base/shell.js";
-import { run } from "../../support/demo-project.js";
-import { serveProvider } from "../../support/served-provider.js";
-import { must } from "../../support/user-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { serveProvider } from "../../support/fakes/providers/served-provider.js";
 import { managed } from "../managed/fixture.js";
 import { tool } from "./fixture.js";
 

@@ -2,11 +2,11 @@
 // built from the schema. Each step ends with an empty plan. No machine boots, and no real cloud API is involved.
 import { afterEach, describe, expect, it } from "vitest";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { cloudSchema } from "../../support/cloud-schema.js";
-import { type Ec2, ec2Input, ec2Stack, zonesOf } from "../../support/ec2-cluster.js";
-import { standInEc2 } from "../../support/stand-in-ec2.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { standInEc2 } from "../../support/fakes/providers/ec2.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { cloudSchema } from "../../support/fixtures/cloud-schema.js";
+import { type Ec2, ec2Input, ec2Stack, zonesOf } from "../../support/fixtures/ec2-cluster.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { changes, order } from "./fixture.js";
 
 type Input = Readonly<Record<string, unknown>>;

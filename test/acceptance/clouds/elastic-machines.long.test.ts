@@ -4,19 +4,19 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { ec2Machines } from "../../../provider/clouds/machines/ec2.js";
-import { type Ec2Call, ec2Api, type Items, itemsOf } from "../../../provider/clouds/machines/ec2-api.js";
-import { hcloudMachines } from "../../../provider/clouds/machines/hcloud.js";
+import { type Ec2Call, ec2Api, type Items, itemsOf } from "../../../provider/clouds/aws/ec2-api.js";
+import { ec2Machines } from "../../../provider/clouds/aws/machines.js";
+import { hcloudMachines } from "../../../provider/clouds/hcloud/machines.js";
 import { type Emulator, startEmulator } from "../../support/aws/emulator.js";
 import { awsInstallation, awsProvider } from "../../support/aws/provider.js";
-import { integrationOn } from "../../support/cloud-integration.js";
+import { integrationOn } from "../../support/fixtures/cloud-integration.js";
 import { type FakeHetzner, fakeHetzner } from "../../support/hetzner/fake-api.js";
 import { pinnedHcloud } from "../../support/hetzner/provider.js";
 import { type AppliedPool, applyPool } from "../../support/machines/applied-pool.js";
 import { deleteAll, failureOf, machineContract, must, newName, type Rig, running, signal } from "../../support/machines/contract.js";
 import { fakeInstanceMetadata } from "../../support/machines/loopback.js";
 import { poolOn } from "../../support/machines/pool.js";
-import { cliConfigFor, providerBinary } from "../../support/provider-binary.js";
+import { cliConfigFor, providerBinary } from "../../support/programs/provider-binary.js";
 
 type Fields = Readonly<Record<string, unknown>>;
 const tags = { team: "a" };
@@ -127,7 +127,7 @@ describe.each(["aws", "k2"] as const)("%s against moto", (cloud) => {
     expect(json.resource_changes?.filter(({ type }) => type === "aws_launch_template")).toMatchObject([{ change: { actions: ["no-op"] } }]);
     const elsewhere = { ...rig.access, settings: { ...rig.access.settings, subnet_id: "subnet-0123456789abcdef0" } };
     expect(failureOf(await rig.connect(elsewhere, "provider").list(signal))?.message).toContain("credentials of the cluster's account");
-    // The words by which provider/clouds/ec2.ts tells that a lost request created no template.
+    // The words by which provider/clouds/aws/lookups.ts tells that a lost request created no template.
     applied.w.write({ "lookup.tf.json": { data: { aws_launch_template: { lost: { name: "demo-lost" } } } } });
     expect((await applied.w.attempt(["plan", "-no-color", "-refresh=false"])).stderr).toMatch(/no matching .* found/);
   });

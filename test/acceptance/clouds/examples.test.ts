@@ -3,12 +3,12 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { cloudSchema } from "../../support/cloud-schema.js";
-import { run } from "../../support/demo-project.js";
-import { standInEc2 } from "../../support/stand-in-ec2.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { workspace } from "../../support/terraform.js";
-import { must } from "../../support/user-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { standInEc2 } from "../../support/fakes/providers/ec2.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { cloudSchema } from "../../support/fixtures/cloud-schema.js";
+import { workspace } from "../../support/programs/terraform.js";
 
 const root = resolve(import.meta.dirname, "../../..");
 const folder = mkdtempSync(join(tmpdir(), "hp-examples-"));

@@ -1,6 +1,6 @@
 // What the tests of the clouds look at: what a plan would do, and in which order it was done.
 import { expect } from "vitest";
-import type { Workspace } from "../../support/terraform.js";
+import type { Workspace } from "../../support/programs/terraform.js";
 
 /** "delete+create cp_b_machine", of all that a plan would change, in order. */
 export const changes = async (w: Workspace, args: readonly string[] = []): Promise<readonly string[]> =>

@@ -3,11 +3,11 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { run } from "../../support/demo-project.js";
-import { standInHcloud } from "../../support/stand-in-hcloud.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { workspace } from "../../support/terraform.js";
-import { must } from "../../support/user-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { standInHcloud } from "../../support/fakes/providers/hcloud.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { workspace } from "../../support/programs/terraform.js";
 
 const root = resolve(import.meta.dirname, "../../..");
 const folder = mkdtempSync(join(tmpdir(), "hp-example-"));

@@ -2,12 +2,12 @@
 import { TerraformStack, Testing } from "cdktf";
 import { afterEach, expect, it } from "vitest";
 import { Cluster, type ClusterProps } from "../../../constructs/index.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
 import { fakeHetzner } from "../../support/hetzner/fake-api.js";
 import { pinnedHcloud } from "../../support/hetzner/provider.js";
-import { cliConfigFor, providerBinary } from "../../support/provider-binary.js";
-import { extractSchema, schemaFile } from "../../support/schema-extract.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { workspace } from "../../support/terraform.js";
+import { cliConfigFor, providerBinary } from "../../support/programs/provider-binary.js";
+import { extractSchema, schemaFile } from "../../support/programs/schema-extract.js";
+import { workspace } from "../../support/programs/terraform.js";
 import { changes } from "./fixture.js";
 
 const open: { close(): Promise<void> }[] = [];

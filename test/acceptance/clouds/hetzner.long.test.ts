@@ -5,9 +5,9 @@ import { afterEach, describe, expect, it } from "vitest";
 import { Cluster, type ClusterProps } from "../../../constructs/index.js";
 import type { NodeGroupProps } from "../../../constructs/spec/gen/spec.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { standInHcloud } from "../../support/stand-in-hcloud.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { standInHcloud } from "../../support/fakes/providers/hcloud.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { changes, order } from "./fixture.js";
 
 const open: Workspace[] = [];

@@ -4,21 +4,21 @@ import { join } from "node:path";
 import { TerraformStack, Testing } from "cdktf";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { Cluster } from "../../../constructs/index.js";
-import type { KubeObject } from "../../../provider/kube/object.js";
+import type { KubeObject } from "../../../provider/clients/kube/object.js";
 import { honestCluster } from "../../../provider/resources/cluster/resource.js";
 import { startInstalled } from "../../../provider/resources/composite/plugins.js";
 import { createVendorFactory } from "../../../provider/resources/composite/session.js";
 import { honestNodeGroup } from "../../../provider/resources/node-group/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
 import {
   type Infrastructure,
   kubernetesInstallation,
   kubernetesProvider,
   startInfrastructure,
 } from "../../support/kubevirt/infrastructure.js";
-import { extractSchema, schemaFile } from "../../support/schema-extract.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { extractSchema, schemaFile } from "../../support/programs/schema-extract.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 
 const namespace = "team-a";
 let host: Infrastructure;

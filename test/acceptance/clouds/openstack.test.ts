@@ -2,11 +2,11 @@
 import { afterEach, expect, it } from "vitest";
 import { error } from "../../../provider/terraform/framework/diagnostic.js";
 import type { Resource } from "../../../provider/terraform/framework/resource.js";
-import { cloudSchema } from "../../support/cloud-schema.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { standInVendor } from "../../support/stand-in-vendor.js";
-import { synth } from "../../support/synth.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { standInVendor } from "../../support/fakes/providers/from-schema.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { cloudSchema } from "../../support/fixtures/cloud-schema.js";
+import { synth } from "../../support/fixtures/synth.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { changes } from "./fixture.js";
 
 let w: Workspace | undefined;

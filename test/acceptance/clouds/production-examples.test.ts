@@ -9,15 +9,15 @@ import type { StartPlugin } from "../../../provider/resources/composite/plugins.
 import { createVendorFactory } from "../../../provider/resources/composite/session.js";
 import { honestNodeGroup } from "../../../provider/resources/node-group/resource.js";
 import type { DataSource, Resource } from "../../../provider/terraform/framework/resource.js";
-import { cloudSchema } from "../../support/cloud-schema.js";
-import { run } from "../../support/demo-project.js";
-import { inProcessVendor } from "../../support/in-process-vendor.js";
-import { standInEc2 } from "../../support/stand-in-ec2.js";
-import { standInHcloud } from "../../support/stand-in-hcloud.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { standInVendor } from "../../support/stand-in-vendor.js";
-import { type PlanJson, workspace } from "../../support/terraform.js";
-import { must } from "../../support/user-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { standInEc2 } from "../../support/fakes/providers/ec2.js";
+import { standInVendor } from "../../support/fakes/providers/from-schema.js";
+import { standInHcloud } from "../../support/fakes/providers/hcloud.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { inProcessVendor } from "../../support/fakes/providers/in-process-vendor.js";
+import { cloudSchema } from "../../support/fixtures/cloud-schema.js";
+import { type PlanJson, workspace } from "../../support/programs/terraform.js";
 
 const root = resolve(import.meta.dirname, "../../..");
 const example = (path: string): string => readFileSync(join(root, "examples", path), "utf8");

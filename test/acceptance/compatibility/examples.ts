@@ -65,7 +65,7 @@ interface Stack {
 }
 
 export async function synthesize(checkout: string, { id, props, groups }: ExampleInput): Promise<Stack> {
-  const { fullSynth } = await load<typeof import("../../support/full-synth.js")>(checkout, "test/support/full-synth.ts");
+  const { fullSynth } = await load<typeof import("../../support/fixtures/full-synth.js")>(checkout, "test/support/fixtures/full-synth.ts");
   return fullSynth({ props, groups }, id) as Stack;
 }
 

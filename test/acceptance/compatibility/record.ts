@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { blanked } from "../../support/kept-state.js";
+import { blanked } from "../../support/fixtures/kept-state.js";
 import { type Facts, goldenPath } from "./checkout.js";
 import { exampleFacts, exampleInputs } from "./examples.js";
 import { commandFacts, schemaFacts, schemaLines } from "./runtime-facts.js";

@@ -1,9 +1,9 @@
 // The two stacks whose states are kept: one of constructs, one of honest_cluster. Both run on the fake local cloud.
 import { join } from "node:path";
-import { freePort } from "../../support/free-port.js";
-import type { StandInCloud } from "../../support/stand-in/cloud.js";
-import type { MachineOptions } from "../../support/stand-in/machines.js";
-import type { Workspace } from "../../support/terraform.js";
+import type { StandInCloud } from "../../support/fakes/kube/cloud.js";
+import type { MachineOptions } from "../../support/fakes/kube/machines.js";
+import { freePort } from "../../support/harness/free-port.js";
+import type { Workspace } from "../../support/programs/terraform.js";
 import { load } from "./checkout.js";
 import { synthesize } from "./examples.js";
 
@@ -50,8 +50,8 @@ async function configuration(checkout: string, kind: StackKind, port: number, fl
 
 /** With the constructs and the provider of `checkout`. */
 export async function startStack(checkout: string, kind: StackKind): Promise<TestStack> {
-  const { standInCloud } = await load<typeof import("../../support/stand-in/cloud.js")>(checkout, "test/support/stand-in/cloud.ts");
-  const { workspace } = await load<typeof import("../../support/terraform.js")>(checkout, "test/support/terraform.ts");
+  const { standInCloud } = await load<typeof import("../../support/fakes/kube/cloud.js")>(checkout, "test/support/fakes/kube/cloud.ts");
+  const { workspace } = await load<typeof import("../../support/programs/terraform.js")>(checkout, "test/support/programs/terraform.ts");
   const port = await freePort();
   const cloud = await standInCloud({ port });
   const terraform = await workspace({ provider: cloud.provider });

@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { filled, mapTexts } from "../../support/kept-state.js";
-import type { PlanJson } from "../../support/terraform.js";
+import { filled, mapTexts } from "../../support/fixtures/kept-state.js";
+import type { PlanJson } from "../../support/programs/terraform.js";
 import { blocks } from "../managed/fixture.js";
 import { readGolden, thisCheckout } from "./checkout.js";
 import { objectsOfType, type Recording, stackKinds, startStack, type TestStack } from "./stacks.js";

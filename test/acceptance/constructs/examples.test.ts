@@ -4,9 +4,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { nullProvider } from "../../support/null-provider.js";
-import type { StackJson } from "../../support/stack-graph.js";
-import { workspace } from "../../support/terraform.js";
+import type { StackJson } from "../../support/checks/stack-graph.js";
+import { nullProvider } from "../../support/fakes/providers/null-provider.js";
+import { workspace } from "../../support/programs/terraform.js";
 
 const folder = new URL("../../../examples/", import.meta.url);
 const programs = readdirSync(folder).filter((name) => existsSync(new URL(`${name}/main.ts`, folder)));

@@ -1,9 +1,9 @@
 // No cloud, in any of its modes, accepts a field and ignores it: another value changes the resources, warns or is rejected.
 import { expect, it } from "vitest";
 import type { CloudName } from "../../../constructs/spec/defaults.js";
-import { createPki } from "../../../provider/pki/create.js";
-import { clouds, publicControlPlanes, theirs, type Want } from "../../support/cloud-specs.js";
-import { effectsOn, variedFields } from "../../support/field-effects.js";
+import { createPki } from "../../../provider/clients/pki/create.js";
+import { effectsOn, variedFields } from "../../support/checks/field-effects.js";
+import { clouds, publicControlPlanes, theirs, type Want } from "../../support/fixtures/cloud-specs.js";
 
 const ca = createPki("mirror", 24_000).ca.cert;
 const ownFirewall = (cloud: CloudName): Want => ({

@@ -6,7 +6,7 @@ import type { MachineSpec } from "../../../constructs/blueprint/machine-spec.js"
 import { expandRoster, type Roster } from "../../../constructs/blueprint/roster.js";
 import { Cluster, type ClusterProps } from "../../../constructs/index.js";
 import { loadProvider } from "../../../provider/provider.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 
 const open: Workspace[] = [];
 afterEach(async () => {

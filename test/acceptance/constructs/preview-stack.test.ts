@@ -3,9 +3,9 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { ClusterProps } from "../../../constructs/index.js";
 import type { NodeGroupProps } from "../../../constructs/spec/gen/spec.js";
-import { blockName, nullProvider } from "../../support/null-provider.js";
-import { synth } from "../../support/synth.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { blockName, nullProvider } from "../../support/fakes/providers/null-provider.js";
+import { synth } from "../../support/fixtures/synth.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { order } from "../clouds/fixture.js";
 
 const open: Workspace[] = [];

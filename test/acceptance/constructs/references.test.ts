@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { whyKnown } from "../../../constructs/spec/known-fields.js";
 import { loadProvider } from "../../../provider/provider.js";
-import { clouds } from "../../support/cloud-specs.js";
-import { fullInput, isCollection, type Path, type VariableStack, withVariables } from "../../support/references.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { clouds } from "../../support/fixtures/cloud-specs.js";
+import { fullInput, isCollection, type Path, type VariableStack, withVariables } from "../../support/fixtures/references.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 
 type Json = Readonly<Record<string, unknown>>;
 

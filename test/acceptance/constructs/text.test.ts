@@ -5,11 +5,11 @@ import { Element } from "../../../constructs/cdktf/element.js";
 import { renderArgs } from "../../../constructs/cdktf/render.js";
 import { ref, text } from "../../../constructs/iaas/resource.js";
 import { Cluster } from "../../../constructs/index.js";
-import { managedConfiguration } from "../../../provider/managed/handover/configuration.js";
+import { managedConfiguration } from "../../../provider/composite/handover/configuration.js";
 import { loadProvider } from "../../../provider/provider.js";
-import { awkwardTexts } from "../../support/awkward-text.js";
-import { synth } from "../../support/synth.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { awkwardTexts } from "../../support/fixtures/awkward-text.js";
+import { synth } from "../../support/fixtures/synth.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 
 let w: Workspace;
 afterEach(() => w.close());

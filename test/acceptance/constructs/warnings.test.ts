@@ -6,10 +6,10 @@ import { afterAll, expect, it } from "vitest";
 import { betterKnown } from "../../../constructs/iaas/capabilities.js";
 import { mappingOf } from "../../../constructs/iaas/registry.js";
 import { fromCamel } from "../../../constructs/spec/casing.js";
-import { specOf } from "../../support/blueprint.js";
-import { inputOf } from "../../support/cloud-specs.js";
-import { run } from "../../support/demo-project.js";
-import { must } from "../../support/user-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { specOf } from "../../support/fixtures/blueprint.js";
+import { inputOf } from "../../support/fixtures/cloud-specs.js";
 import { exampleInputs } from "../compatibility/examples.js";
 
 const root = resolve(import.meta.dirname, "../../..");

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { parse } from "yaml";
-import { type Component, commandOf } from "../../../provider/cluster/hosted/flags.js";
-import { mirroredBinary } from "../../../provider/mirror/build.js";
-import { componentsOf } from "../../../provider/mirror/versions.js";
-import { run } from "../../support/demo-project.js";
+import { mirroredBinary } from "../../../provider/clients/mirror/build.js";
+import { componentsOf } from "../../../provider/clients/mirror/versions.js";
+import { type Component, commandOf } from "../../../provider/cluster/hosted/members/flags.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
 import { controlPlaneInputOf } from "../../support/hosted/control-plane-config.js";
-import { must } from "../../support/user-project.js";
 
 const folder = mkdtempSync(join(tmpdir(), "hosted-flags-"));
 const input = controlPlaneInputOf({ certificate_lifetime: "24h" });

@@ -3,9 +3,9 @@ import { writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { loadProvider } from "../../../provider/provider.js";
 import { type ObjectValue, unknownAsNull } from "../../../provider/terraform/framework/value.js";
-import { specOf } from "../../support/blueprint.js";
+import { specOf } from "../../support/fixtures/blueprint.js";
+import { blanked, filled, type KeptObject, keptHostedObjects, mapTexts } from "../../support/fixtures/kept-state.js";
 import { hostedInput, managementAccess, shardOn } from "../../support/hosted/specs.js";
-import { blanked, filled, type KeptObject, keptHostedObjects, mapTexts } from "../../support/kept-state.js";
 import { errorsIn, runningCluster, vendors } from "../../support/spec-changes/planner.js";
 
 async function plan(type: string, prior: ObjectValue | null, given: ObjectValue) {

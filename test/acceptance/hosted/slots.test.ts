@@ -2,14 +2,14 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { applySlot, claimSlot } from "../../../provider/cluster/shard/occupy.js";
-import type { ShardSettings } from "../../../provider/cluster/shard/settings.js";
-import { shardObjects } from "../../../provider/cluster/shard/shard-objects.js";
-import { listClaims, type Tenant } from "../../../provider/cluster/shard/slots.js";
-import { describeFailure, type Outcome } from "../../../provider/kube/outcome.js";
-import { type ApiServer, startApiServer } from "../../support/api-server.js";
-import { run } from "../../support/demo-project.js";
-import { hclProject } from "../../support/hcl-project.js";
+import { describeFailure, type Outcome } from "../../../provider/clients/kube/outcome.js";
+import { applySlot, claimSlot } from "../../../provider/cluster/hosted/shard/occupy.js";
+import type { ShardSettings } from "../../../provider/cluster/hosted/shard/settings.js";
+import { shardObjects } from "../../../provider/cluster/hosted/shard/shard-objects.js";
+import { listClaims, type Tenant } from "../../../provider/cluster/hosted/shard/slots.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { hclProject } from "../../support/clusters/hcl-project.js";
+import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";
 
 const cli = resolve(import.meta.dirname, "../../../dist/cli/honest-paas.js");
 

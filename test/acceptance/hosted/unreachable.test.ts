@@ -1,15 +1,15 @@
 // Hosted control planes keep serving while the management API is down or out of reach, so a destroy must not take that for "no tenants".
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { markShard, writeMarker } from "../../../provider/kube/marker.js";
+import { markShard, writeMarker } from "../../../provider/clients/kube/marker.js";
 import { honestBarrier } from "../../../provider/resources/barrier/resource.js";
 import { honestShard } from "../../../provider/resources/shard/resource.js";
 import { fillDefaults } from "../../../provider/terraform/framework/plan.js";
 import type { Private, Resource } from "../../../provider/terraform/framework/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { type ApiServer, startApiServer } from "../../support/api-server.js";
-import { testContext } from "../../support/context.js";
-import { freePort } from "../../support/free-port.js";
+import { testContext } from "../../support/fixtures/context.js";
+import { freePort } from "../../support/harness/free-port.js";
 import { succeeded } from "../../support/hosted/bare-shard.js";
+import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";
 
 let server: ApiServer;
 let shard: ObjectValue;

@@ -6,9 +6,9 @@ import { createEngine } from "../../../provider/clouds/local/engine.js";
 import { honestLocalApi } from "../../../provider/resources/local/api.js";
 import { tornDownClusters } from "../../../provider/resources/shared/torn-down.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { ensureTestBaseImage } from "../../support/base-image.js";
-import { contextOf } from "../../support/local-resource.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { ensureTestBaseImage } from "../../support/clusters/base-image.js";
+import { contextOf } from "../../support/fixtures/local-resource.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { noEngine, provider } from "./fixture.js";
 
 const reason = await noEngine();

@@ -1,7 +1,7 @@
 // The Docker Engine stops at several points of an apply. Terraform reports it and the fix. Once Docker is back, the next apply finishes
 // without duplicates or data loss. The steps build on each other, in order.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type DyingProxy, dyingProxy } from "../../support/dying-proxy.js";
+import { type DyingProxy, dyingProxy } from "../../support/fakes/docker/dying-proxy.js";
 import { type Change, type Lab, noEngine, openLab, until } from "./fixture.js";
 
 const reason = await noEngine();

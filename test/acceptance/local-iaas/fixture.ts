@@ -7,8 +7,8 @@ import { honestLocalDisk } from "../../../provider/resources/local/disk.js";
 import { honestLocalMachine } from "../../../provider/resources/local/machine.js";
 import { honestLocalNetwork } from "../../../provider/resources/local/network.js";
 import type { Provider } from "../../../provider/terraform/framework/resource.js";
-import { ensureTestBaseImage } from "../../support/base-image.js";
-import { type StateResource, type Workspace, workspace } from "../../support/terraform.js";
+import { ensureTestBaseImage } from "../../support/clusters/base-image.js";
+import { type StateResource, type Workspace, workspace } from "../../support/programs/terraform.js";
 
 export const provider: Provider = {
   version: "0.1.0",

@@ -1,4 +1,4 @@
-// Removals that fail halfway. In practice that takes a reader at the wrong millisecond (parallel.test.ts). Here an undeletable file causes
+// Removals that fail halfway. In practice that takes a reader at the wrong millisecond (parallel.long.test.ts). Here an undeletable file causes
 // the same result every time: status 500 and a "dead" container.
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { labelsOf } from "../../../provider/clouds/local/labels.js";

@@ -6,7 +6,7 @@ import { removeImage } from "../../../provider/clouds/local/image.js";
 import { dropStoredImage, storedImages } from "../../../provider/clouds/local/image-store.js";
 import { packTar } from "../../../provider/clouds/local/tar.js";
 import { honestLocalImages } from "../../../provider/resources/local/images.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { noEngine, provider } from "./fixture.js";
 
 const reason = await noEngine();

@@ -10,7 +10,7 @@ import { createMachine } from "../../../provider/clouds/local/machine-create.js"
 import { deleteMachine } from "../../../provider/clouds/local/machine-delete.js";
 import { readMachine } from "../../../provider/clouds/local/machine-read.js";
 import { createNetwork } from "../../../provider/clouds/local/network.js";
-import { type DyingProxy, dyingProxy } from "../../support/dying-proxy.js";
+import { type DyingProxy, dyingProxy } from "../../support/fakes/docker/dying-proxy.js";
 import { type Lab, noEngine, openLab } from "./fixture.js";
 
 const reason = await noEngine();

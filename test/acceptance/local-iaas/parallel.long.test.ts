@@ -8,7 +8,7 @@ import { createMachine, type MachineSpec } from "../../../provider/clouds/local/
 import { deleteMachine } from "../../../provider/clouds/local/machine-delete.js";
 import { holderOf } from "../../../provider/clouds/local/machine-find.js";
 import { createNetwork } from "../../../provider/clouds/local/network.js";
-import { ensureTestBaseImage } from "../../support/base-image.js";
+import { ensureTestBaseImage } from "../../support/clusters/base-image.js";
 import { type Lab, noEngine, openLab, until } from "./fixture.js";
 
 const reason = await noEngine();

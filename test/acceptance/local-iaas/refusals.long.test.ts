@@ -101,7 +101,7 @@ describe.skipIf(reason !== null)(`refusals and interruptions${reason ? ` (skippe
 
   it("fails when a second state wants the same cluster", async () => {
     await lab.apply();
-    const { workspace } = await import("../../support/terraform.js");
+    const { workspace } = await import("../../support/programs/terraform.js");
     const { provider } = await import("./fixture.js");
     const other = await workspace({ provider });
     other.write({ "main.tf.json": lab.config() });

@@ -6,14 +6,14 @@ import { expect, it, onTestFinished } from "vitest";
 import { systemClock } from "../../../provider/base/clock.js";
 import { commands } from "../../../provider/cli/commands.js";
 import { main } from "../../../provider/cli/main.js";
-import { connect } from "../../../provider/kube/client.js";
+import { connect } from "../../../provider/clients/kube/client.js";
+import { issueClient } from "../../../provider/clients/pki/issue.js";
 import { Clouds } from "../../../provider/manager/autoscaling/clouds.js";
-import { Fleet } from "../../../provider/manager/autoscaling/fleet.js";
 import { autoscalerHandlers } from "../../../provider/manager/autoscaling/groups.js";
-import { issueClient } from "../../../provider/pki/issue.js";
-import { fullSynth, type Program } from "../../support/full-synth.js";
-import { bootDocument, type StandInCloud } from "../../support/stand-in/cloud.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { Reconciler } from "../../../provider/manager/autoscaling/reconciler.js";
+import { bootDocument, type StandInCloud } from "../../support/fakes/kube/cloud.js";
+import { fullSynth, type Program } from "../../support/fixtures/full-synth.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { blocks, managed } from "./fixture.js";
 
 const web = { scaling_config: { desired_size: 1, max_size: 4 }, autoscaling: { enabled: true } };
@@ -23,12 +23,12 @@ const poolSecret = { collection: "api/v1/secrets", apiVersion: "v1", kind: "Secr
 async function scaleUp({ cluster, elastic }: StandInCloud, delta: number): Promise<void> {
   const client = connect(cluster.access, { issue: issueClient });
   const log = (): void => undefined;
-  const fleet = new Fleet({ client, clock: systemClock, log }, new Clouds(() => elastic));
+  const reconciler = new Reconciler({ client, clock: systemClock, log }, new Clouds(() => elastic));
   const { signal } = new AbortController();
-  await fleet.pass(signal);
-  await autoscalerHandlers(fleet, Date.now, log).NodeGroupIncreaseSize({ id: "web/a", delta });
-  await fleet.pass(signal);
-  await fleet.idle();
+  await reconciler.pass(signal);
+  await autoscalerHandlers(reconciler, Date.now, log).NodeGroupIncreaseSize({ id: "web/a", delta });
+  await reconciler.pass(signal);
+  await reconciler.idle();
   await client.close();
 }
 

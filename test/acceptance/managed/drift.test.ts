@@ -1,7 +1,7 @@
 // Blocks that somebody else changed, took away or, on the local cloud, stopped: a line of `blocks` each, and what is listed is
 // what the vendor is then asked to do. Beside it what a group cannot have on its cloud, and tags that reach every block.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type ManagedHcloud, managedHcloud } from "../../support/managed-hcloud.js";
+import { type ManagedHcloud, managedHcloud } from "../../support/fixtures/managed-hcloud.js";
 import { blocks, type Managed, managed } from "./fixture.js";
 
 let m: ManagedHcloud;

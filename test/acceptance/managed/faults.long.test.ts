@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { openTofu } from "../../support/open-tofu.js";
+import { openTofu } from "../../support/programs/open-tofu.js";
 import { type Managed, managed } from "./fixture.js";
 
 const tofu = await openTofu();

@@ -1,9 +1,9 @@
 // honest_cluster and groups under a real terraform, over a cluster that stands in.
 import { join } from "node:path";
-import { freePort } from "../../support/free-port.js";
-import { type StandInCloud, standInCloud } from "../../support/stand-in/cloud.js";
-import type { Timing } from "../../support/stand-in/machines.js";
-import { type PlanJson, type StateResource, type Workspace, type WorkspaceOptions, workspace } from "../../support/terraform.js";
+import { type StandInCloud, standInCloud } from "../../support/fakes/kube/cloud.js";
+import type { Timing } from "../../support/fakes/kube/machines.js";
+import { freePort } from "../../support/harness/free-port.js";
+import { type PlanJson, type StateResource, type Workspace, type WorkspaceOptions, workspace } from "../../support/programs/terraform.js";
 
 export interface Wanted {
   readonly cluster?: object;

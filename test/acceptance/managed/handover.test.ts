@@ -6,11 +6,11 @@ import { afterEach, describe, expect, it } from "vitest";
 import type { Io } from "../../../provider/cli/command.js";
 import { commands } from "../../../provider/cli/commands.js";
 import { main } from "../../../provider/cli/main.js";
-import { freePort } from "../../support/free-port.js";
-import { fullSynth, type Program } from "../../support/full-synth.js";
-import { openTofu } from "../../support/open-tofu.js";
-import { standInCloud } from "../../support/stand-in/cloud.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { standInCloud } from "../../support/fakes/kube/cloud.js";
+import { fullSynth, type Program } from "../../support/fixtures/full-synth.js";
+import { freePort } from "../../support/harness/free-port.js";
+import { openTofu } from "../../support/programs/open-tofu.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 
 const passphrase = "sixteen letters and more";
 const variable = "HONEST_PAAS_BUNDLE_PASSPHRASE";

@@ -4,9 +4,9 @@ import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { splitCode } from "../../../provider/terraform/framework/diagnostic.js";
-import { eksCluster, eksNodeGroup, withValue } from "../../support/eks-arguments.js";
-import { indirectKeys, unusualSyntax } from "../../support/hcl-samples.js";
-import { openTofu } from "../../support/open-tofu.js";
+import { eksCluster, eksNodeGroup, withValue } from "../../support/fixtures/eks-arguments.js";
+import { indirectKeys, unusualSyntax } from "../../support/fixtures/hcl-samples.js";
+import { openTofu } from "../../support/programs/open-tofu.js";
 import { type Managed, managed } from "./fixture.js";
 
 interface Reported {

@@ -3,10 +3,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import type { Inventory } from "../../../provider/managed/instance.js";
+import type { Inventory } from "../../../provider/composite/instance.js";
 import { loadProvider } from "../../../provider/provider.js";
 import { version } from "../../../provider/version.js";
-import { blanked, filled, keptHostedObjects, keptStates, mapTexts, readKept } from "../../support/kept-state.js";
+import { blanked, filled, keptHostedObjects, keptStates, mapTexts, readKept } from "../../support/fixtures/kept-state.js";
 import { blocks, type Managed, managed } from "./fixture.js";
 
 let m: Managed;

@@ -1,8 +1,8 @@
 // Terraform prints the source of the attribute that an error points to, so only the real CLI shows what an error repeats.
 import { afterAll, expect, it } from "vitest";
-import { createAuthorities } from "../../../provider/pki/create.js";
+import { createAuthorities } from "../../../provider/clients/pki/create.js";
 import { loadProvider } from "../../../provider/provider.js";
-import { workspace } from "../../support/terraform.js";
+import { workspace } from "../../support/programs/terraform.js";
 import { flat } from "../boot/fixture.js";
 
 const w = await workspace({ provider: await loadProvider() });

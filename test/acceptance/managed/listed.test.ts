@@ -1,7 +1,7 @@
 // What a plan lists is what its apply does: `blocks` and `steps` against what the machines of the stand-in have seen, and the
 // events that the cluster keeps of it.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { PlanJson } from "../../support/terraform.js";
+import type { PlanJson } from "../../support/programs/terraform.js";
 import { type Managed, managed, type Wanted } from "./fixture.js";
 
 interface Told {

@@ -1,6 +1,6 @@
 // A node group keeps its workers when it is renamed, moved or given another zone, unless original_name asks for new ones.
 import { afterEach, expect, it } from "vitest";
-import { fromManaged } from "../../../provider/managed/handover/from-managed.js";
+import { fromManaged } from "../../../provider/composite/handover/from-managed.js";
 import { type Managed, managed } from "./fixture.js";
 
 let m: Managed;

@@ -1,7 +1,7 @@
 // honest_cluster and honest_node_group keep users' text as JSON inside string attributes, which Terraform normalizes.
 import { afterEach, expect, it } from "vitest";
 import { literal } from "../../../constructs/iaas/terraform-text.js";
-import { awkwardTexts } from "../../support/awkward-text.js";
+import { awkwardTexts } from "../../support/fixtures/awkward-text.js";
 import { type Managed, managed } from "./fixture.js";
 
 let m: Managed;

@@ -1,6 +1,6 @@
 // honest_node_group with max_unavailable: one apply goes on until nothing is pending, and the group never has a machine more.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { workersSeen } from "../../support/stand-in/workers-seen.js";
+import { workersSeen } from "../../support/fakes/kube/workers-seen.js";
 import { type Managed, managed } from "./fixture.js";
 
 const size = 4;

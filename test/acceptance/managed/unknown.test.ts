@@ -1,7 +1,7 @@
 // Inputs that are known only after apply: most are planned and applied, and those that decide the objects are refused with their reason.
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { mostDown } from "../../support/stand-in/most-down.js";
-import type { PlanJson } from "../../support/terraform.js";
+import { mostDown } from "../../support/fakes/kube/most-down.js";
+import type { PlanJson } from "../../support/programs/terraform.js";
 import { type Managed, managed } from "./fixture.js";
 
 let m: Managed;

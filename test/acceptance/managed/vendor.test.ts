@@ -8,10 +8,10 @@ import { type StartPlugin, startInstalled } from "../../../provider/resources/co
 import { createVendorFactory } from "../../../provider/resources/composite/session.js";
 import { honestNodeGroup } from "../../../provider/resources/node-group/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { inProcessVendor } from "../../support/in-process-vendor.js";
-import { standInHcloud } from "../../support/stand-in-hcloud.js";
-import { standInHonest } from "../../support/stand-in-honest.js";
-import { type Workspace, workspace } from "../../support/terraform.js";
+import { standInHcloud } from "../../support/fakes/providers/hcloud.js";
+import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { inProcessVendor } from "../../support/fakes/providers/in-process-vendor.js";
+import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { blocks } from "./fixture.js";
 
 const open: Workspace[] = [];

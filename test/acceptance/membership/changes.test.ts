@@ -1,4 +1,4 @@
-// Replacement, scaling and destroy with a real Terraform, never with too many nodes down. ../pace-gate covers rolling updates, taints and
+// Replacement, scaling and destroy with a real Terraform, never with too many nodes down. ../rollout covers rolling updates, taints and
 // killed runs.
 import { afterEach, describe, expect, it } from "vitest";
 import { type Fixture, fixture, type Wanted } from "./fixture.js";

@@ -3,11 +3,11 @@
 import type { ClusterProps } from "../../../constructs/index.js";
 import type { NodeGroupProps } from "../../../constructs/spec/gen/spec.js";
 import type { Provider } from "../../../provider/terraform/framework/resource.js";
-import { freePort } from "../../support/free-port.js";
-import { type StandInCloud, standInCloud } from "../../support/stand-in/cloud.js";
-import type { Timing } from "../../support/stand-in/machines.js";
-import { synth } from "../../support/synth.js";
-import { type Workspace, type WorkspaceOptions, workspace } from "../../support/terraform.js";
+import { type StandInCloud, standInCloud } from "../../support/fakes/kube/cloud.js";
+import type { Timing } from "../../support/fakes/kube/machines.js";
+import { synth } from "../../support/fixtures/synth.js";
+import { freePort } from "../../support/harness/free-port.js";
+import { type Workspace, type WorkspaceOptions, workspace } from "../../support/programs/terraform.js";
 
 export interface Wanted {
   readonly controlPlanes?: 1 | 3 | 5;

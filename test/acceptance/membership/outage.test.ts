@@ -1,6 +1,6 @@
 // Until a refresh has been saved, only honest_barrier's state says that the cluster was ready. To a node, an outage looks like a bootstrap.
 import { expect, it, onTestFinished } from "vitest";
-import { agentStatus } from "../../../provider/cluster/facts/node-status.js";
+import { agentStatus } from "../../../provider/cluster/lifecycle/facts/node-status.js";
 import type { Resource } from "../../../provider/terraform/framework/resource.js";
 import { type Fixture, fixture } from "./fixture.js";
 

@@ -2,9 +2,9 @@
 import { createServer as listen, type Server } from "node:https";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { probeEndpoint } from "../../../provider/cluster/diagnosis/handshake.js";
-import { connect } from "../../../provider/kube/client.js";
-import { createCa, createServer, issueTestClient, type KeyPair } from "../../support/stand-in/certificates.js";
+import { connect } from "../../../provider/clients/kube/client.js";
+import { probeEndpoint } from "../../../provider/cluster/health/diagnosis/handshake.js";
+import { createCa, createServer, issueTestClient, type KeyPair } from "../../support/fakes/kube/certificates.js";
 
 let server: Server;
 let ca: KeyPair;

@@ -1,12 +1,12 @@
 import { chmod, readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { hostArchitecture } from "../../../provider/mirror/artefact.js";
-import { type BuildOptions, buildMirror, mirroredBinary, type Progress } from "../../../provider/mirror/build.js";
-import { readContents } from "../../../provider/mirror/contents.js";
-import { itemsOf } from "../../../provider/mirror/plan.js";
-import { verifyMirror } from "../../../provider/mirror/verify.js";
-import { atEnd, closed, never, put, scratch, upstream, version } from "../../unit/provider/mirror/fixture.js";
+import { hostArchitecture } from "../../../provider/clients/mirror/artefact.js";
+import { type BuildOptions, buildMirror, mirroredBinary, type Progress } from "../../../provider/clients/mirror/build.js";
+import { readContents } from "../../../provider/clients/mirror/contents.js";
+import { itemsOf } from "../../../provider/clients/mirror/plan.js";
+import { verifyMirror } from "../../../provider/clients/mirror/verify.js";
+import { atEnd, closed, never, put, scratch, upstream, version } from "../../unit/provider/clients/mirror/fixture.js";
 
 const kubelet = "dl.k8s.io/v1.36.3/bin/linux/amd64/kubelet";
 const other = hostArchitecture() === "amd64" ? "arm64" : "amd64";

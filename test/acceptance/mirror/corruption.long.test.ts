@@ -5,12 +5,12 @@ import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { extract } from "tar-stream";
 import { describe, expect, it } from "vitest";
-import { hostArchitecture } from "../../../provider/mirror/artefact.js";
-import { type BuildOptions, buildMirror } from "../../../provider/mirror/build.js";
-import { ensureMachineImage, type ImageEngine, machineImageTag } from "../../../provider/mirror/machine-image.js";
-import { digestOf, type Index, type Manifest } from "../../../provider/mirror/oci.js";
-import { verifyMirror } from "../../../provider/mirror/verify.js";
-import { closed, never, put, scratch, upstream, version } from "../../unit/provider/mirror/fixture.js";
+import { hostArchitecture } from "../../../provider/clients/mirror/artefact.js";
+import { type BuildOptions, buildMirror } from "../../../provider/clients/mirror/build.js";
+import { ensureMachineImage, type ImageEngine, machineImageTag } from "../../../provider/clients/mirror/machine-image.js";
+import { digestOf, type Index, type Manifest } from "../../../provider/clients/mirror/oci.js";
+import { verifyMirror } from "../../../provider/clients/mirror/verify.js";
+import { closed, never, put, scratch, upstream, version } from "../../unit/provider/clients/mirror/fixture.js";
 
 const arch = hostArchitecture();
 const kubelet = `dl.k8s.io/v1.36.3/bin/linux/${arch}/kubelet`;

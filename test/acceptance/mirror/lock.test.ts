@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { put, scratch } from "../../unit/provider/mirror/fixture.js";
+import { put, scratch } from "../../unit/provider/clients/mirror/fixture.js";
 
 it("keeps processes apart, one of which is killed while it holds it", async () => {
   const folder = await scratch();

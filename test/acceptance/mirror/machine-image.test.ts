@@ -4,9 +4,9 @@ import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { extract } from "tar-stream";
 import { describe, expect, it } from "vitest";
-import { hostArchitecture } from "../../../provider/mirror/artefact.js";
-import { bakeScript } from "../../../provider/mirror/bake-script.js";
-import { buildMirror } from "../../../provider/mirror/build.js";
+import { hostArchitecture } from "../../../provider/clients/mirror/artefact.js";
+import { bakeScript } from "../../../provider/clients/mirror/bake-script.js";
+import { buildMirror } from "../../../provider/clients/mirror/build.js";
 import {
   type BakeRequest,
   ensureMachineImage,
@@ -14,8 +14,8 @@ import {
   machineImageTag,
   recipeLabel,
   versionOfTag,
-} from "../../../provider/mirror/machine-image.js";
-import { never, scratch, upstream, version } from "../../unit/provider/mirror/fixture.js";
+} from "../../../provider/clients/mirror/machine-image.js";
+import { never, scratch, upstream, version } from "../../unit/provider/clients/mirror/fixture.js";
 
 const tag = machineImageTag("1.36.3");
 

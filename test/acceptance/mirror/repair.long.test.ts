@@ -4,10 +4,10 @@ import { mkdtemp, readdir, readFile, rename, rm, stat, utimes, writeFile } from 
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
-import { hostArchitecture } from "../../../provider/mirror/artefact.js";
-import { buildMirror } from "../../../provider/mirror/build.js";
-import { verifyMirror } from "../../../provider/mirror/verify.js";
-import { componentsOf, defaultVersion } from "../../../provider/mirror/versions.js";
+import { hostArchitecture } from "../../../provider/clients/mirror/artefact.js";
+import { buildMirror } from "../../../provider/clients/mirror/build.js";
+import { verifyMirror } from "../../../provider/clients/mirror/verify.js";
+import { componentsOf, defaultVersion } from "../../../provider/clients/mirror/versions.js";
 
 /** The program itself, as a user calls it. */
 const tool = join(import.meta.dirname, "../../../dist/cli/honest-paas.js");

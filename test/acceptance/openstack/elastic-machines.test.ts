@@ -1,7 +1,7 @@
 // The manager's OpenStack client against the real APIs, with an application credential that has only the documented access rules.
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { openstackAccessRules } from "../../../constructs/iaas/openstack/access-rules.js";
-import { openstackMachines } from "../../../provider/clouds/machines/openstack.js";
+import { openstackMachines } from "../../../provider/clouds/openstack/machines.js";
 import { type AppliedPool, applyPool } from "../../support/machines/applied-pool.js";
 import { deleteAll, failureOf, machineContract, must, newName, type Rig, running, signal } from "../../support/machines/contract.js";
 import { poolOn } from "../../support/machines/pool.js";

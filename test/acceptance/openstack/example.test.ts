@@ -3,9 +3,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { run } from "../../support/demo-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
 import { mirrorConfig, openStackProvider } from "../../support/openstack/provider.js";
-import { must } from "../../support/user-project.js";
 
 const root = resolve(import.meta.dirname, "../../..");
 const folder = mkdtempSync(join(tmpdir(), "hp-openstack-example-"));

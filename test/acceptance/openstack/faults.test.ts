@@ -1,8 +1,8 @@
 // Cloud errors: an exhausted address pool, an exceeded quota, no host for an anti-affinity group, an API restart. In each case the cloud's
 // own message is shown, nothing is lost, and the next apply finishes.
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { mostDown } from "../../support/fakes/kube/most-down.js";
 import { type Inventory, inventory } from "../../support/openstack/inventory.js";
-import { mostDown } from "../../support/stand-in/most-down.js";
 import { openStage, type Stage, words } from "./fixture.js";
 
 const names = ["demo-cp-a", "demo-cp-b", "demo-cp-c"];

@@ -3,13 +3,13 @@
 
 import type { ClusterProps, NodeGroupProps } from "../../../constructs/spec/gen/spec.js";
 import { loadProvider } from "../../../provider/provider.js";
-import { freePort } from "../../support/free-port.js";
+import { synth } from "../../support/fixtures/synth.js";
+import { freePort } from "../../support/harness/free-port.js";
 import { type Agents, followServers } from "../../support/openstack/agents.js";
 import { administrator, type Credentials, type Item, type OpenStack, signIn } from "../../support/openstack/api.js";
 import { type Lab, startLab } from "../../support/openstack/lab.js";
 import { mirrorConfig, openStackProvider } from "../../support/openstack/provider.js";
-import { synth } from "../../support/synth.js";
-import { type PlanJson, type RunResult, type Workspace, workspace } from "../../support/terraform.js";
+import { type PlanJson, type RunResult, type Workspace, workspace } from "../../support/programs/terraform.js";
 
 export interface Wanted {
   readonly zones?: readonly string[];

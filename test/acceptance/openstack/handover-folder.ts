@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { type Finished, run } from "../../support/demo-project.js";
-import { must } from "../../support/user-project.js";
+import { type Finished, run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
 import type { ManagedStage } from "./managed-fixture.js";
 
 const root = resolve(import.meta.dirname, "../../..");

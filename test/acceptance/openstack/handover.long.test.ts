@@ -4,7 +4,7 @@
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { addressOf, type StateFile } from "../../../provider/managed/handover/state-file.js";
+import { addressOf, type StateFile } from "../../../provider/composite/handover/state-file.js";
 import { inventory, type Inventory as Left } from "../../support/openstack/inventory.js";
 import { objectsOf } from "../../support/openstack/objects.js";
 import { type Folder, passphrase, programFolder, tool } from "./handover-folder.js";

@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterEach, expect, it } from "vitest";
-import { openTofu } from "../../support/open-tofu.js";
 import { inventory } from "../../support/openstack/inventory.js";
+import { openTofu } from "../../support/programs/open-tofu.js";
 import { type ManagedStage, managedStage } from "./managed-fixture.js";
 
 const main = readFileSync(join(resolve(import.meta.dirname, "../../.."), "examples/hcl-openstack/main.tf"), "utf8");

@@ -1,9 +1,9 @@
 // The lifecycle of a cluster with three control plane nodes and two workers on OpenStack: created, repaired, updated, scaled, destroyed.
 // The API with its scheduler, quotas and policies is real, as are the provider and terraform. The agents are fakes (fixture.ts).
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { bootDocument } from "../../support/fakes/kube/cloud.js";
+import { mostDown } from "../../support/fakes/kube/most-down.js";
 import { type Inventory, inventory } from "../../support/openstack/inventory.js";
-import { bootDocument } from "../../support/stand-in/cloud.js";
-import { mostDown } from "../../support/stand-in/most-down.js";
 import { openStage, type Server, type Stage, words } from "./fixture.js";
 
 const names = ["demo-cp-a", "demo-cp-b", "demo-cp-c"];

@@ -1,14 +1,14 @@
 // honest_cluster and honest_node_group as a user runs them, on a real OpenStack API. The honest provider is installed by its own command
 // and the OpenStack provider by terraform init; each is a separate process. The agents are fakes, as in fixture.ts.
 import { rmSync } from "node:fs";
-import { freePort } from "../../support/free-port.js";
-import { type ManagedFolder, managedFolder } from "../../support/managed-folder.js";
+import { must } from "../../support/clusters/user-project.js";
+import type { Timing } from "../../support/fakes/kube/machines.js";
+import { freePort } from "../../support/harness/free-port.js";
 import { type Agents, followServers } from "../../support/openstack/agents.js";
 import { administrator, type Credentials, type Item, type OpenStack, signIn } from "../../support/openstack/api.js";
 import { type Lab, startLab } from "../../support/openstack/lab.js";
 import { mirrorConfig, openStackProvider } from "../../support/openstack/provider.js";
-import type { Timing } from "../../support/stand-in/machines.js";
-import { must } from "../../support/user-project.js";
+import { type ManagedFolder, managedFolder } from "../../support/programs/managed-folder.js";
 
 export interface Wanted {
   readonly cluster?: object;

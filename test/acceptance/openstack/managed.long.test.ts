@@ -2,10 +2,10 @@
 // plan is compared with what its apply did, according to the log and the cloud. The steps build on each other, in order.
 
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { eventually } from "../../support/demo-project.js";
-import type { Planned } from "../../support/managed-folder.js";
+import { eventually } from "../../support/clusters/demo-project.js";
+import { mostDown } from "../../support/fakes/kube/most-down.js";
 import { inventory, type Inventory as Left } from "../../support/openstack/inventory.js";
-import { mostDown } from "../../support/stand-in/most-down.js";
+import type { Planned } from "../../support/programs/managed-folder.js";
 import { type ManagedStage, managedStage, type Wanted } from "./managed-fixture.js";
 
 let s: ManagedStage;

@@ -1,8 +1,8 @@
 // A managed cluster on a real OpenStack API through the real provider: created as planned, each object found by its lookup, and destroyed.
 // managed.long.test.ts covers the rest of its lifecycle.
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { openstack } from "../../../provider/clouds/openstack.js";
-import type { Inventory } from "../../../provider/managed/instance.js";
+import { openstack } from "../../../provider/clouds/openstack/lookups.js";
+import type { Inventory } from "../../../provider/composite/instance.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
 import { launchVendor } from "../../../provider/terraform/shim/launch.js";
 import type { Vendor } from "../../../provider/terraform/shim/vendor.js";

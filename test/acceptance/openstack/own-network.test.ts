@@ -5,11 +5,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type Finished, run } from "../../support/demo-project.js";
+import { type Finished, run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
 import type { Item } from "../../support/openstack/api.js";
 import { type Inventory, inventory } from "../../support/openstack/inventory.js";
 import { mirrorConfig, openStackProvider } from "../../support/openstack/provider.js";
-import { must } from "../../support/user-project.js";
 import { openStage, type Stage, type Wanted } from "./fixture.js";
 
 const cidr = "10.77.0.0/24";

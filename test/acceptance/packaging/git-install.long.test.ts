@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import packageJson from "../../../package.json" with { type: "json" };
-import { run } from "../../support/demo-project.js";
-import { must, type UserProject, userProject } from "../../support/user-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must, type UserProject, userProject } from "../../support/clusters/user-project.js";
 
 const root = resolve(import.meta.dirname, "../../..");
 const temporary = mkdtempSync(join(tmpdir(), "hp-git-"));

@@ -4,9 +4,9 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, wr
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type Finished, leftovers, run } from "../../support/demo-project.js";
-import { openTofu } from "../../support/open-tofu.js";
-import { must } from "../../support/user-project.js";
+import { type Finished, leftovers, run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { openTofu } from "../../support/programs/open-tofu.js";
 import { type NodeMajor, nodeFolder, nodeReleases } from "../../tools/node-releases.mjs";
 import { noEngine } from "../local-iaas/fixture.js";
 

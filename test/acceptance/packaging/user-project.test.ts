@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import packageJson from "../../../package.json" with { type: "json" };
-import { run } from "../../support/demo-project.js";
-import { type Kit, must, packTarball, type UserProject, userProject } from "../../support/user-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { type Kit, must, packTarball, type UserProject, userProject } from "../../support/clusters/user-project.js";
 import { type NodeMajor, nodeFolder, nodeReleases } from "../../tools/node-releases.mjs";
 
 const root = resolve(import.meta.dirname, "../../..");

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import type { DataSource, EphemeralResource } from "../../../provider/terraform/framework/resource.js";
-import { toyWorkspaces } from "../../support/toy-workspace.js";
+import { toyWorkspaces } from "../../support/fakes/providers/toy-workspace.js";
 
 const start = toyWorkspaces();
 

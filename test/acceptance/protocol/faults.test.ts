@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { error } from "../../../provider/terraform/framework/diagnostic.js";
 import type { ApplyRequest, Resource } from "../../../provider/terraform/framework/resource.js";
 import { unknown } from "../../../provider/terraform/framework/value.js";
-import { toyWorkspaces } from "../../support/toy-workspace.js";
+import { toyWorkspaces } from "../../support/fakes/providers/toy-workspace.js";
 
 const start = toyWorkspaces();
 const broken = [error("broken", "Broken", "It is broken.")];

@@ -1,8 +1,8 @@
 // The lifecycle of a resource through real Terraform. Each step is followed by an empty plan.
 import { afterEach, describe, expect, it } from "vitest";
-import type { Workspace } from "../../support/terraform.js";
-import { workspace } from "../../support/terraform.js";
-import { toyProvider } from "../../support/toy-provider.js";
+import { toyProvider } from "../../support/fakes/providers/toy-provider.js";
+import type { Workspace } from "../../support/programs/terraform.js";
+import { workspace } from "../../support/programs/terraform.js";
 
 const source = "honest-paas/toy";
 const head = `terraform {\n required_providers {\n  toy = { source = "${source}" }\n }\n}\n`;

@@ -5,7 +5,7 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSyn
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { type Packed, packProvider } from "../../support/packed-provider.js";
+import { type Packed, packProvider } from "../../support/fakes/providers/packed-provider.js";
 
 const head = 'terraform {\n required_providers {\n  packed = { source = "honest-paas/packed" }\n }\n}\n';
 let packed: Packed;

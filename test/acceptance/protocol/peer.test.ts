@@ -11,7 +11,7 @@ import { createServerCertificate } from "../../../provider/terraform/protocol/ce
 import { decodeObject, encodeDynamic } from "../../../provider/terraform/protocol/dynamic.js";
 import { providerService } from "../../../provider/terraform/protocol/messages.js";
 import { type Decoded, decode, encode } from "../../../provider/terraform/protocol/wire.js";
-import { type Packed, packProvider } from "../../support/packed-provider.js";
+import { type Packed, packProvider } from "../../support/fakes/providers/packed-provider.js";
 
 const cookie = "d602bf8f470bc67ca7faa0386276bbdd4330efaf76d1a219cb4d6991ca9872b2";
 const mine = createServerCertificate();

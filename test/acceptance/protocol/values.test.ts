@@ -1,7 +1,7 @@
 // Values that general libraries lose on their way, through a real terraform and back, each followed by an empty plan.
 import { describe, expect, it } from "vitest";
 import { isUnknown } from "../../../provider/terraform/framework/value.js";
-import { toyWorkspaces } from "../../support/toy-workspace.js";
+import { toyWorkspaces } from "../../support/fakes/providers/toy-workspace.js";
 
 const start = toyWorkspaces();
 

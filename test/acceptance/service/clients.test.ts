@@ -9,10 +9,10 @@ import { webhookAuthority } from "../../../provider/service/server/webhook.js";
 import type { AccessKey } from "../../../provider/service/tenancy/keys.js";
 import { revokeKey } from "../../../provider/service/tenancy/operator.js";
 import { awsClients } from "../../support/aws/clients.js";
-import { run } from "../../support/demo-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
 import { awsEnvironment, checkAnswer, credentialsOf, type Eks, eksClient, newCluster, until } from "../../support/service/client.js";
 import { inCloud, type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
-import { must } from "../../support/user-project.js";
 
 const issuerUrl = "https://login.example.org";
 const policyArn = "arn:aws:eks::aws:cluster-access-policy/AmazonEKSEditPolicy";

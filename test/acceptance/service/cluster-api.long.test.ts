@@ -2,12 +2,12 @@
 // cluster an API server whose Nodes the test registers.
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { parseManifest } from "../../../provider/kube/manifest.js";
-import { node } from "../../../provider/kube/object.js";
+import { parseManifest } from "../../../provider/clients/kube/manifest.js";
+import { node } from "../../../provider/clients/kube/object.js";
 import { type Json, objectAt } from "../../../provider/service/core/model.js";
-import { type ApiServer, startApiServer } from "../../support/api-server.js";
 import { startCoreManager } from "../../support/capi/manager.js";
 import { addNode, applyAll, capi, capiKey, conditionOf, startProvider, startWorkload, succeeded } from "../../support/capi/provider.js";
+import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";
 import { awsEnvironment, type Eks, eksClient, until } from "../../support/service/client.js";
 import { type Lab, startLab } from "../../support/service/lab.js";
 

@@ -3,10 +3,10 @@ import { chmodSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync, s
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { run } from "../../support/demo-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
 import { eksClient, newCluster, until } from "../../support/service/client.js";
 import { builtCli, type Served, serve } from "../../support/service/served.js";
-import { must } from "../../support/user-project.js";
 
 const folder = mkdtempSync(join(tmpdir(), "hp-commands-"));
 const data = join(folder, "my data");

@@ -8,7 +8,7 @@ import { recordUsage } from "../../../provider/service/billing/intervals.js";
 import { parseDeclaration } from "../../../provider/service/tenancy/declaration.js";
 import { declare } from "../../../provider/service/tenancy/operator.js";
 import { browserConsole } from "../../../tsup.config.js";
-import { type Issuer, startIssuer } from "../../support/oidc-issuer.js";
+import { type Issuer, startIssuer } from "../../support/programs/oidc-issuer.js";
 import { launchChromium, settled, tabTo, violations, visit } from "../../support/service/browser.js";
 import { billing, generous, hostedOffering, patient, signInLink } from "../../support/service/console-data.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";

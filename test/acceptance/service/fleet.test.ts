@@ -1,6 +1,6 @@
 // What the service does without a request, and how the operator steers it: real PostgreSQL and DBOS, fake Terraform and clusters.
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { issueCertificate } from "../../../provider/pki/certificate.js";
+import { issueCertificate } from "../../../provider/clients/pki/certificate.js";
 import { readState, writeState } from "../../../provider/service/store/states.js";
 import { declare } from "../../../provider/service/tenancy/operator.js";
 import { newCluster, newGroup, until } from "../../support/service/client.js";

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { sql } from "kysely";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { formatDecimal, parseDecimal } from "../../../provider/billing/decimal.js";
+import { formatDecimal, parseDecimal } from "../../../provider/fleet/billing/decimal.js";
 import { recordHostedUsage } from "../../../provider/service/billing/hosted.js";
 import { recordUsage } from "../../../provider/service/billing/intervals.js";
 import { closeInvoices } from "../../../provider/service/billing/invoices.js";

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { declare } from "../../../provider/service/tenancy/operator.js";
-import { run } from "../../support/demo-project.js";
+import { run } from "../../support/clusters/demo-project.js";
 import { billing, generous, patient } from "../../support/service/console-data.js";
 import { type Lab, startLab } from "../../support/service/lab.js";
 import { allRoutes, v1Client } from "../../support/service/v1.js";

@@ -11,13 +11,13 @@ import { parseDeclaration } from "../../../provider/service/tenancy/declaration.
 import { declare } from "../../../provider/service/tenancy/operator.js";
 import { sessionCookie } from "../../../provider/service/tenancy/sessions.js";
 import { awsClients } from "../../support/aws/clients.js";
-import { run } from "../../support/demo-project.js";
-import { clientId, type Issuer, selfSigned, startIssuer } from "../../support/oidc-issuer.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { clientId, type Issuer, selfSigned, startIssuer } from "../../support/programs/oidc-issuer.js";
 import { eksClient, newCluster, until } from "../../support/service/client.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
 import { builtCli } from "../../support/service/served.js";
 import { type V1, v1Client } from "../../support/service/v1.js";
-import { must } from "../../support/user-project.js";
 
 const clientSecret = "canary-in-the-client-secret";
 const groups: Record<string, readonly string[]> = {

@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { awsInstallation, awsProvider } from "../../support/aws/provider.js";
-import { run } from "../../support/demo-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
 import { awsEnvironment, type Eks, eksClient } from "../../support/service/client.js";
 import { type Lab, startLab } from "../../support/service/lab.js";
-import { must } from "../../support/user-project.js";
 
 const configuration = `terraform {
   required_providers {

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { inParallel } from "../../../provider/base/parallel.js";
 import type { Json } from "../../../provider/service/core/model.js";
-import { eventually } from "../../support/demo-project.js";
+import { eventually } from "../../support/clusters/demo-project.js";
 import { newCluster } from "../../support/service/client.js";
 import { type FleetLab, startFleetLab } from "../../support/service/fleet.js";
 import { inCloud } from "../../support/service/lab.js";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { stillRunning } from "../../../provider/base/process-identity.js";
-import { cacheRoot } from "../../../provider/mirror/cache.js";
+import { cacheRoot } from "../../../provider/clients/mirror/cache.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
 import { configOf } from "../../../provider/terraform/shim/config.js";
 import { dataLookup } from "../../../provider/terraform/shim/data-lookup.js";
@@ -19,7 +19,7 @@ import { preflight } from "../../../provider/terraform/shim/preflight.js";
 import { loadObject, storeObject } from "../../../provider/terraform/shim/stored.js";
 import type { Vendor } from "../../../provider/terraform/shim/vendor.js";
 import { createVendorPool, type VendorPool } from "../../../provider/terraform/shim/vendor-pool.js";
-import { type FakeOpenStack, fakeOpenStack } from "../../support/fake-openstack.js";
+import { type FakeOpenStack, fakeOpenStack } from "../../support/fakes/clouds/openstack.js";
 
 const type = "openstack_networking_network_v2";
 const built = join(cacheRoot(), "go");

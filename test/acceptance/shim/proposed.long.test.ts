@@ -4,8 +4,8 @@ import { equalOfType } from "../../../provider/terraform/framework/equal.js";
 import { decodeValue } from "../../../provider/terraform/protocol/decode-value.js";
 import { proposedNew } from "../../../provider/terraform/shim/proposed.js";
 import { blockType } from "../../../provider/terraform/shim/schema.js";
-import { askOracle, buildOracle, hasGo } from "../../support/proposal-oracle.js";
-import { vendorCase } from "../../support/vendor-cases.js";
+import { vendorCase } from "../../support/fixtures/vendor-cases.js";
+import { askOracle, buildOracle, hasGo } from "../../support/programs/proposal-oracle.js";
 
 const go = hasGo();
 const many = 5000;

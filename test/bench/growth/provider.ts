@@ -1,8 +1,9 @@
 // The real provider without machines. Validation, plans and reads of its own resources are the product's; the local cloud has no state of
 // its own, and a table of Nodes replaces the one list request that a process sends to each cluster.
-import type { Facts, NodeFacts } from "../../../provider/cluster/rollout/facts.js";
-import { ok } from "../../../provider/kube/outcome.js";
-import { clusterType, nodeGroupType, nodeType } from "../../../provider/managed/resource-types.js";
+
+import { ok } from "../../../provider/clients/kube/outcome.js";
+import type { Facts, NodeFacts } from "../../../provider/cluster/lifecycle/rollout/facts.js";
+import { clusterType, nodeGroupType, nodeType } from "../../../provider/composite/resource-types.js";
 import { loadProvider } from "../../../provider/provider.js";
 import { honestCluster } from "../../../provider/resources/cluster/resource.js";
 import { createVendorFactory } from "../../../provider/resources/composite/session.js";
@@ -11,8 +12,8 @@ import { honestNodeGroup } from "../../../provider/resources/node-group/resource
 import { isObject } from "../../../provider/resources/shared/decode.js";
 import type { Context, Provider, Resource } from "../../../provider/terraform/framework/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { healthy, nodeFacts } from "../../support/facts.js";
-import { kept, settledObject } from "../../support/stand-in-vendor.js";
+import { kept, settledObject } from "../../support/fakes/providers/from-schema.js";
+import { healthy, nodeFacts } from "../../support/fixtures/facts.js";
 
 /** By cluster and node name. */
 export type Nodes = Record<string, Record<string, NodeFacts>>;

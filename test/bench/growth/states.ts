@@ -1,21 +1,21 @@
 // The states of existing clusters, for the plan without changes. They come from the provider's own creates, called directly: Terraform
 // writes its whole state after each resource, so its apply would take longer than all measurements together.
 import { randomUUID } from "node:crypto";
-import { conformToSchema } from "../../../provider/managed/conform.js";
-import { evaluateWhole } from "../../../provider/managed/evaluate.js";
-import { specOf } from "../../../provider/managed/handover/bundle.js";
-import type { StackJson } from "../../../provider/managed/handover/stack.js";
-import type { StateFile } from "../../../provider/managed/handover/state-file.js";
-import { toState } from "../../../provider/managed/handover/to-state.js";
-import { inProcessVendor } from "../../../provider/managed/in-process.js";
-import type { Json } from "../../../provider/managed/input.js";
-import { InventoryWriter } from "../../../provider/managed/instance.js";
-import { reconcile } from "../../../provider/managed/reconcile.js";
-import { clusterType, nodeGroupType, tracksCluster } from "../../../provider/managed/resource-types.js";
+import { conformToSchema } from "../../../provider/composite/conform.js";
+import { evaluateWhole } from "../../../provider/composite/evaluate.js";
+import { specOf } from "../../../provider/composite/handover/bundle.js";
+import type { StackJson } from "../../../provider/composite/handover/stack.js";
+import type { StateFile } from "../../../provider/composite/handover/state-file.js";
+import { toState } from "../../../provider/composite/handover/to-state.js";
+import { inProcessVendor } from "../../../provider/composite/in-process.js";
+import type { Json } from "../../../provider/composite/input.js";
+import { InventoryWriter } from "../../../provider/composite/instance.js";
+import { reconcile } from "../../../provider/composite/reconcile.js";
+import { clusterType, nodeGroupType, tracksCluster } from "../../../provider/composite/resource-types.js";
 import type { Diagnostic } from "../../../provider/terraform/framework/diagnostic.js";
 import type { Provider } from "../../../provider/terraform/framework/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { testContext } from "../../support/context.js";
+import { testContext } from "../../support/fixtures/context.js";
 import type { ClusterInput } from "./shape.js";
 
 const registry = "registry.terraform.io";

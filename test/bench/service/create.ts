@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { systemClock } from "../../../provider/base/clock.js";
-import type { Access } from "../../../provider/kube/access.js";
+import type { Access } from "../../../provider/clients/kube/access.js";
 import { clusterAddress, renderConfiguration } from "../../../provider/service/core/configuration.js";
 import type { Resource } from "../../../provider/service/core/model.js";
 import { stateEntries } from "../../../provider/service/core/state.js";

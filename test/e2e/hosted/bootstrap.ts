@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { componentImages } from "../../../constructs/spec/component-images.js";
-import { run } from "../../support/demo-project.js";
-import { freePort } from "../../support/free-port.js";
-import { must } from "../../support/user-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
+import { freePort } from "../../support/harness/free-port.js";
 import type { HostedScenario } from "./scenario.js";
 
 const patiently = { timeout: 180_000, interval: 1_000 };

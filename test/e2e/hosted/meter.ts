@@ -1,10 +1,10 @@
 // The meter against a real kubelet, checked against the kernel's own counters.
 import { expect, it } from "vitest";
 import { hostedNamespace, shardNamespace } from "../../../constructs/spec/hosted-names.js";
-import { type OpenRecord, parseOpen, usageNamespace } from "../../../provider/cluster/usage/records.js";
-import type { KubeObject } from "../../../provider/kube/object.js";
-import { eventually, run } from "../../support/demo-project.js";
-import { must } from "../../support/user-project.js";
+import type { KubeObject } from "../../../provider/clients/kube/object.js";
+import { type OpenRecord, parseOpen, usageNamespace } from "../../../provider/cluster/hosted/usage/records.js";
+import { eventually, run } from "../../support/clusters/demo-project.js";
+import { must } from "../../support/clusters/user-project.js";
 import type { HostedScenario } from "./scenario.js";
 
 interface Pod {

@@ -3,8 +3,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { hostedNamespace } from "../../../constructs/spec/hosted-names.js";
-import { run } from "../../support/demo-project.js";
-import { type HclProject, hclProject } from "../../support/hcl-project.js";
+import { run } from "../../support/clusters/demo-project.js";
+import { type HclProject, hclProject } from "../../support/clusters/hcl-project.js";
 import { kubectlIn } from "../../support/hosted/members.js";
 import type { HostedScenario } from "./scenario.js";
 

@@ -3,14 +3,14 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import type { Io } from "../../../provider/cli/command.js";
-import { cacheRoot } from "../../../provider/mirror/cache.js";
+import { cacheRoot } from "../../../provider/clients/mirror/cache.js";
 import { layoutOf } from "../../conformance/layout.js";
 import { readOptions } from "../../conformance/options.js";
 import { runConformance } from "../../conformance/run.js";
 import type { Target } from "../../conformance/target.js";
-import { kubectlFolder } from "../../support/kubectl.js";
+import { must } from "../../support/clusters/user-project.js";
 import { gateway, resumed } from "../../support/openstack/cloud/control.js";
-import { must } from "../../support/user-project.js";
+import { kubectlFolder } from "../../support/programs/kubectl.js";
 import { destruction, openStage } from "./stage.js";
 
 const stage = openStage("constructs");

@@ -2,9 +2,9 @@
 import type { ChildProcess } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { expect, it } from "vitest";
+import { must } from "../../support/clusters/user-project.js";
 import { controlPlaneNodes, expectHealthy, soon } from "../../support/openstack/cloud/checks.js";
 import type { Project } from "../../support/openstack/cloud/project.js";
-import { must } from "../../support/user-project.js";
 import type { Stage } from "./stage.js";
 
 const defaultCores = 20;

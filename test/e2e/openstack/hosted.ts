@@ -1,6 +1,6 @@
 // The example's cluster hosts the control plane of a second cluster, whose worker is in a network of its own.
 import { expect, it } from "vitest";
-import { defaultVersion } from "../../../provider/mirror/versions.js";
+import { defaultVersion } from "../../../provider/clients/mirror/versions.js";
 import { expectSmokePasses, nodesOf } from "../../support/openstack/cloud/checks.js";
 import { addressOf } from "../../support/openstack/cloud/control.js";
 import { addResources, type Interface } from "../../support/openstack/cloud/project.js";

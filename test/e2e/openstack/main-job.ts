@@ -2,9 +2,9 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { expect, it } from "vitest";
+import { must } from "../../support/clusters/user-project.js";
 import { controlPlaneNodes, expectHealthy, expectSmokePasses, soon } from "../../support/openstack/cloud/checks.js";
 import { addressOf, gateway, stranger } from "../../support/openstack/cloud/control.js";
-import { must } from "../../support/user-project.js";
 import type { Stage } from "./stage.js";
 
 const worker = "prod-web-a-0";

@@ -1,8 +1,8 @@
 // Machines that are replaced, stopped and deleted.
 import { expect, it } from "vitest";
+import { must } from "../../support/clusters/user-project.js";
 import { controlPlaneNodes, etcdctl, soon } from "../../support/openstack/cloud/checks.js";
 import type { Server } from "../../support/openstack/cloud/control.js";
-import { must } from "../../support/user-project.js";
 import { type Stage, underWriter } from "./stage.js";
 
 const [first, second, third] = controlPlaneNodes;

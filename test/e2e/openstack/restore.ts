@@ -4,12 +4,12 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, it } from "vitest";
-import { identityOf } from "../../support/identity.js";
+import { identityOf } from "../../support/clusters/identity.js";
+import { soon as minutesFromNow } from "../../support/clusters/restore-cluster.js";
+import { must } from "../../support/clusters/user-project.js";
 import { controlPlaneNodes, etcdctl, expectHealthy, expectSmokePasses } from "../../support/openstack/cloud/checks.js";
 import { gateway } from "../../support/openstack/cloud/control.js";
 import { addToCluster } from "../../support/openstack/cloud/project.js";
-import { soon as minutesFromNow } from "../../support/restore-cluster.js";
-import { must } from "../../support/user-project.js";
 import type { Stage } from "./stage.js";
 
 export function restore(stage: Stage): void {

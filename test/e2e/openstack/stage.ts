@@ -1,7 +1,7 @@
 // One copy of an example, shared by the tests of a file. They run in order, and stop at the first failure.
 import { beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
-import { startWriter, type Written } from "../../support/api-writer.js";
-import { identityOf } from "../../support/identity.js";
+import { startWriter, type Written } from "../../support/clusters/api-writer.js";
+import { identityOf } from "../../support/clusters/identity.js";
 import { expectHealthy, expectNothingLeft } from "../../support/openstack/cloud/checks.js";
 import { type Cloud, openCloud } from "../../support/openstack/cloud/control.js";
 import { destroy, exampleProject, type Interface, type Project } from "../../support/openstack/cloud/project.js";

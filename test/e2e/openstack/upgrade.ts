@@ -1,6 +1,6 @@
 // A minor upgrade, which replaces every machine.
 import { expect, it } from "vitest";
-import { defaultVersion } from "../../../provider/mirror/versions.js";
+import { defaultVersion } from "../../../provider/clients/mirror/versions.js";
 import { nodesOf } from "../../support/openstack/cloud/checks.js";
 import { nextVersion } from "../../support/openstack/cloud/control.js";
 import { converge } from "../../support/openstack/cloud/project.js";

@@ -2,11 +2,11 @@ import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type Server, statusAs, whoIs } from "../../support/bearer.js";
-import { etcdctl, on } from "../../support/control-plane-cluster.js";
-import { eventually, run } from "../../support/demo-project.js";
-import { kubectlFolder } from "../../support/kubectl.js";
-import { clientId, type Issuer, startIssuer } from "../../support/oidc-issuer.js";
+import { type Server, statusAs, whoIs } from "../../support/clusters/bearer.js";
+import { etcdctl, on } from "../../support/clusters/control-plane-cluster.js";
+import { eventually, run } from "../../support/clusters/demo-project.js";
+import { kubectlFolder } from "../../support/programs/kubectl.js";
+import { clientId, type Issuer, startIssuer } from "../../support/programs/oidc-issuer.js";
 import type { Scenario } from "./cluster.js";
 
 const entry = (name: string, { url, ca }: Issuer) => ({ name, issuerUrl: url, audiences: [clientId], ca });

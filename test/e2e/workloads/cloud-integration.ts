@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { managerLeaseKey, managerName, managerReport } from "../../../provider/kube/manager.js";
-import { addressOf, ask, claim, diskOf, webDeployment, webService } from "../../support/cloud-workload.js";
-import { run } from "../../support/demo-project.js";
+import { managerLeaseKey, managerName, managerReport } from "../../../provider/clients/kube/manager.js";
+import { addressOf, ask, claim, diskOf, webDeployment, webService } from "../../support/clusters/cloud-workload.js";
+import { run } from "../../support/clusters/demo-project.js";
 import type { Scenario } from "./cluster.js";
 
 const patiently = { timeout: 180_000, interval: 500 };

@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { leftovers } from "../../support/demo-project.js";
-import { type ProgramProject, programProject } from "../../support/program-project.js";
+import { leftovers } from "../../support/clusters/demo-project.js";
+import { type ProgramProject, programProject } from "../../support/clusters/program-project.js";
 
 export type Props = Readonly<Record<string, unknown>>;
 

@@ -5,8 +5,8 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
-import { findHelm } from "../../../provider/helm/program.js";
-import { runProgram } from "../../../provider/mirror/program.js";
+import { findHelm } from "../../../provider/clients/helm/program.js";
+import { runProgram } from "../../../provider/clients/mirror/program.js";
 
 export const sha256 = (data: string | Buffer): string => createHash("sha256").update(data).digest("hex");
 

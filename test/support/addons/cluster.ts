@@ -1,12 +1,12 @@
 // What the addon tests do to a bare API server: configure addons for it, look at its objects, and act as its Job controller.
 import { setTimeout as pause } from "node:timers/promises";
 import { literal } from "../../../constructs/iaas/terraform-text.js";
-import { providerIdentity } from "../../../provider/kube/access.js";
-import type { KubeObject } from "../../../provider/kube/object.js";
-import type { Outcome } from "../../../provider/kube/outcome.js";
-import { createTransport } from "../../../provider/kube/transport.js";
-import { issueClient } from "../../../provider/pki/issue.js";
-import type { ApiServer } from "../api-server.js";
+import { providerIdentity } from "../../../provider/clients/kube/access.js";
+import type { KubeObject } from "../../../provider/clients/kube/object.js";
+import type { Outcome } from "../../../provider/clients/kube/outcome.js";
+import { createTransport } from "../../../provider/clients/kube/transport.js";
+import { issueClient } from "../../../provider/clients/pki/issue.js";
+import type { ApiServer } from "../programs/api-server.js";
 
 export type Addons = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 

@@ -1,6 +1,6 @@
 // A cloud of elastic machines in memory, with the faults that the port allows a real one.
 import type { Clock } from "../../../provider/base/clock.js";
-import type { CloudFailure, CloudMachine, CloudResult, MachineCloud } from "../../../provider/clouds/machines/port.js";
+import type { CloudFailure, CloudMachine, CloudResult, MachineCloud } from "../../../provider/clouds/shared/machines.js";
 
 export interface FakeMachine extends CloudMachine {
   readonly userData: string;

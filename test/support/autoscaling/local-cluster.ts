@@ -4,10 +4,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
-import { autoscalerPort } from "../../../provider/kube/autoscaler.js";
-import type { KubeObject } from "../../../provider/kube/object.js";
-import { run } from "../demo-project.js";
-import { must } from "../user-project.js";
+import { autoscalerPort } from "../../../provider/clients/kube/autoscaler.js";
+import type { KubeObject } from "../../../provider/clients/kube/object.js";
+import { run } from "../clusters/demo-project.js";
+import { must } from "../clusters/user-project.js";
 import { type AutoscalerClient, autoscalerClient } from "./client.js";
 import { type ScriptedAutoscaler, scriptedAutoscaler } from "./scripted.js";
 

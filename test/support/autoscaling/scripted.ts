@@ -1,6 +1,6 @@
 // Stands in for the Cluster Autoscaler, whose binary cannot be built from the Go module proxy. One iteration makes the calls of the real
 // one's main loop in its order. Its scheduling is much simpler: node selectors, taints, host ports and resource requests.
-import type { KubeObject } from "../../../provider/kube/object.js";
+import type { KubeObject } from "../../../provider/clients/kube/object.js";
 import type { AutoscalerClient, TemplateNode } from "./client.js";
 
 interface PodSpec {

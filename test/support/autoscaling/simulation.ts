@@ -1,23 +1,23 @@
 // The manager's autoscaling code on a cluster and a cloud in memory. Machines join as real ones do: only with a token whose Secret names
 // their Node, which the join spends.
 import { workerNodeName } from "../../../constructs/blueprint/machine-spec.js";
-import type { MachineCloud } from "../../../provider/clouds/machines/port.js";
-import { controlPlaneLabel } from "../../../provider/cluster/facts/node-status.js";
-import type { PoolDocument, PoolRevision } from "../../../provider/cluster/pools/document.js";
-import type { Ledger } from "../../../provider/cluster/pools/ledger.js";
-import { isElasticNode } from "../../../provider/cluster/pools/names.js";
-import { publishPool } from "../../../provider/cluster/pools/publish.js";
-import { poolFrom, poolNamespace } from "../../../provider/cluster/pools/store.js";
-import { clientOver, type KubeClient } from "../../../provider/kube/client.js";
-import type { KubeObject } from "../../../provider/kube/object.js";
-import { failed, ok } from "../../../provider/kube/outcome.js";
+import { clientOver, type KubeClient } from "../../../provider/clients/kube/client.js";
+import type { KubeObject } from "../../../provider/clients/kube/object.js";
+import { failed, ok } from "../../../provider/clients/kube/outcome.js";
+import type { MachineCloud } from "../../../provider/clouds/shared/machines.js";
+import type { PoolDocument, PoolRevision } from "../../../provider/cluster/autoscaling/document.js";
+import type { Ledger } from "../../../provider/cluster/autoscaling/ledger.js";
+import { publishPool } from "../../../provider/cluster/autoscaling/publish.js";
+import { poolFrom, poolNamespace } from "../../../provider/cluster/autoscaling/store.js";
+import { isElasticNode } from "../../../provider/cluster/lifecycle/facts/elastic-nodes.js";
+import { controlPlaneLabel } from "../../../provider/cluster/lifecycle/facts/node-status.js";
 import { Clouds } from "../../../provider/manager/autoscaling/clouds.js";
-import { Fleet } from "../../../provider/manager/autoscaling/fleet.js";
 import { autoscalerHandlers, type Handlers } from "../../../provider/manager/autoscaling/groups.js";
-import { testClock } from "../clock.js";
-import { parsePath, Store, type StoredObject, type Target } from "../stand-in/store.js";
-import { Workloads } from "../stand-in/workloads.js";
-import { answer } from "../stand-in-cluster.js";
+import { Reconciler } from "../../../provider/manager/autoscaling/reconciler.js";
+import { answer } from "../fakes/kube/cluster.js";
+import { parsePath, Store, type StoredObject, type Target } from "../fakes/kube/store.js";
+import { Workloads } from "../fakes/kube/workloads.js";
+import { testClock } from "../harness/clock.js";
 import { FakeCloud, type FakeMachine } from "./fake-cloud.js";
 
 export const revisionOf = (id: string, over: Partial<PoolRevision> = {}): PoolRevision => ({
@@ -60,7 +60,7 @@ const at = (path: string): Target => parsePath(`/api/v1/${path}`) as Target;
 const systemSecret = (name: string): Target => at(`namespaces/kube-system/secrets/${name}`);
 
 export interface Manager extends Handlers {
-  readonly fleet: Fleet;
+  readonly reconciler: Reconciler;
   readonly signal: AbortSignal;
   /** Kills it during its n-th next call of the API or the cloud, before or after that call takes effect. */
   killAt(call: number, when: "before" | "after"): void;
@@ -132,8 +132,8 @@ export class Simulation {
       if (this.manager.signal.aborted) this.manager = this.startManager();
       for (const machine of this.cloud.created) this.boot(machine);
       this.workloads.tick(this.clock.now());
-      this.problems = await this.manager.fleet.pass(this.manager.signal);
-      await this.manager.fleet.idle();
+      this.problems = await this.manager.reconciler.pass(this.manager.signal);
+      await this.manager.reconciler.idle();
       this.watch();
       this.clock.advance(everyMs);
     }
@@ -198,11 +198,11 @@ export class Simulation {
       describeType: this.cloud.describeType,
     };
     const log = (): void => undefined;
-    const fleet = new Fleet({ client: this.connect(through), clock: this.clock, log }, new Clouds(() => cloud));
+    const reconciler = new Reconciler({ client: this.connect(through), clock: this.clock, log }, new Clouds(() => cloud));
     const killAt: Manager["killAt"] = (calls, when) => {
       doom = { calls, when };
     };
-    return { ...autoscalerHandlers(fleet, this.clock.now, log), fleet, signal: life.signal, killAt };
+    return { ...autoscalerHandlers(reconciler, this.clock.now, log), reconciler, signal: life.signal, killAt };
   }
 }
 

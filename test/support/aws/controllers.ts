@@ -1,9 +1,9 @@
 // AWS's real service controller and EBS CSI driver and the real external-provisioner, at the versions of the pinned images.
 import { cloudImages } from "../../../constructs/spec/cloud-images.js";
-import type { GoBuild } from "../../../provider/mirror/artefact.js";
-import { componentRecipe } from "../../../provider/mirror/component-recipes.js";
-import { splitReference } from "../../../provider/mirror/tags.js";
-import { builtProgram } from "../built-module.js";
+import type { GoBuild } from "../../../provider/clients/mirror/artefact.js";
+import { componentRecipe } from "../../../provider/clients/mirror/component-recipes.js";
+import { splitReference } from "../../../provider/clients/mirror/tags.js";
+import { builtProgram } from "../programs/built-module.js";
 
 const version = "1.36.3";
 const images = cloudImages("aws", version);

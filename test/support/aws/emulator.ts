@@ -5,8 +5,8 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, request } from "node:http";
 import { resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { eventually } from "../demo-project.js";
-import { freePort } from "../free-port.js";
+import { eventually } from "../clusters/demo-project.js";
+import { freePort } from "../harness/free-port.js";
 
 const versions = { ec2: "2016-11-15", elasticloadbalancing: "2015-12-01", iam: "2010-05-08" } as const;
 export type Service = keyof typeof versions;

@@ -1,5 +1,5 @@
 // What the emulator of AWS has, asked past the provider.
-import type { Server } from "../stand-in/followed.js";
+import type { Server } from "../fakes/kube/followed.js";
 import type { Emulator, Service } from "./emulator.js";
 
 const where = (name: string, value: string) => ({ "Filter.1.Name": name, "Filter.1.Value.1": value });

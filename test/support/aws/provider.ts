@@ -2,10 +2,10 @@
 // and else what terraform init gets from its registry.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { cacheRoot } from "../../../provider/mirror/cache.js";
+import { cacheRoot } from "../../../provider/clients/mirror/cache.js";
 import { onPath } from "../../../provider/terraform/runner/find.js";
-import { run } from "../demo-project.js";
-import { must } from "../user-project.js";
+import { run } from "../clusters/demo-project.js";
+import { must } from "../clusters/user-project.js";
 
 export const awsProvider = { source: "hashicorp/aws", version: "6.46.0" };
 

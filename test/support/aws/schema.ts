@@ -5,10 +5,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { run } from "../demo-project.js";
-import { ec2 } from "../ec2-cluster.js";
+import { run } from "../clusters/demo-project.js";
+import { must } from "../clusters/user-project.js";
+import { ec2 } from "../fixtures/ec2-cluster.js";
 import { poolOn } from "../machines/pool.js";
-import { must } from "../user-project.js";
 import { awsInstallation, awsProvider } from "./provider.js";
 
 interface ProviderSchemas {

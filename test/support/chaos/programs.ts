@@ -4,8 +4,8 @@ import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { build } from "tsup";
-import { run } from "../demo-project.js";
-import { must } from "../user-project.js";
+import { run } from "../clusters/demo-project.js";
+import { must } from "../clusters/user-project.js";
 
 const support = resolve(import.meta.dirname, "..");
 const registry = "registry.terraform.io";

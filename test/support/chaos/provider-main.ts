@@ -11,8 +11,8 @@ import type { ObjectValue } from "../../../provider/terraform/framework/value.js
 import { keepStdoutClean } from "../../../provider/terraform/protocol/log.js";
 import { createServed } from "../../../provider/terraform/protocol/served.js";
 import { serve } from "../../../provider/terraform/protocol/server.js";
-import { boot } from "../stand-in-honest.js";
-import { kept, settledObject } from "../stand-in-vendor.js";
+import { kept, settledObject } from "../fakes/providers/from-schema.js";
+import { boot } from "../fakes/providers/honest.js";
 
 /** What the plan already knows: without a way to the cluster nobody waits for one that is not there. */
 const knownAtPlan: Readonly<Record<string, (planned: ObjectValue) => ObjectValue>> = {

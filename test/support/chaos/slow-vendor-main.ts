@@ -2,7 +2,7 @@
 import { keepStdoutClean } from "../../../provider/terraform/protocol/log.js";
 import { createServed } from "../../../provider/terraform/protocol/served.js";
 import { serve } from "../../../provider/terraform/protocol/server.js";
-import { cloudSchema } from "../cloud-schema.js";
+import { cloudSchema } from "../fixtures/cloud-schema.js";
 import { slowVendor } from "./slow-vendor.js";
 
 const write = keepStdoutClean();

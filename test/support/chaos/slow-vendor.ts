@@ -6,9 +6,9 @@ import type { Diagnostic } from "../../../provider/terraform/framework/diagnosti
 import type { Context, DataSource, Provider, Resource, StateResponse } from "../../../provider/terraform/framework/resource.js";
 import type { Attribute } from "../../../provider/terraform/framework/schema.js";
 import { BigDecimal, isUnknown, type ObjectValue, unknown, type Value } from "../../../provider/terraform/framework/value.js";
-import type { CloudSchema } from "../cloud-schema.js";
-import { attributes, kept, settledObject } from "../stand-in-vendor.js";
-import { vendorError, vendorWarning } from "../vendor-diagnostic.js";
+import { attributes, kept, settledObject } from "../fakes/providers/from-schema.js";
+import type { CloudSchema } from "../fixtures/cloud-schema.js";
+import { vendorError, vendorWarning } from "../fixtures/vendor-diagnostic.js";
 import type { CloudObject, Fault, Values } from "./slow-cloud.js";
 
 type Shown = Pick<CloudObject, "id" | "values"> & { readonly status: string };

@@ -1,5 +1,5 @@
 // Hetzner Cloud's Terraform provider at the pinned version.
-import type { PinnedProvider } from "../provider-binary.js";
+import type { PinnedProvider } from "../programs/provider-binary.js";
 
 export const pinnedHcloud: PinnedProvider = {
   source: "hetznercloud/hcloud",

@@ -1,10 +1,10 @@
 // Shards on a bare API server. Claims come from the provider's own functions; nodes, pods and volumes are only objects.
 import { hostedNamespace, memberLetters, memberSelector } from "../../../constructs/spec/hosted-names.js";
-import { claimSlot } from "../../../provider/cluster/shard/occupy.js";
-import type { Claim, Tenant } from "../../../provider/cluster/shard/slots.js";
-import type { KubeClient } from "../../../provider/kube/client.js";
-import { type KubeObject, keyOf } from "../../../provider/kube/object.js";
-import { describeFailure, type Outcome } from "../../../provider/kube/outcome.js";
+import type { KubeClient } from "../../../provider/clients/kube/client.js";
+import { type KubeObject, keyOf } from "../../../provider/clients/kube/object.js";
+import { describeFailure, type Outcome } from "../../../provider/clients/kube/outcome.js";
+import { claimSlot } from "../../../provider/cluster/hosted/shard/occupy.js";
+import type { Claim, Tenant } from "../../../provider/cluster/hosted/shard/slots.js";
 import { version } from "../../../provider/version.js";
 
 /** No controller creates ServiceAccounts or removes the taint of a new Node, and the pods are sketches. */

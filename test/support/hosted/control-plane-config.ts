@@ -1,6 +1,6 @@
 // A valid configuration of honest_hosted_control_plane.
-import { bundleOf } from "../../../provider/pki/bundle.js";
-import { createPki, type Pki } from "../../../provider/pki/create.js";
+import { bundleOf } from "../../../provider/clients/pki/bundle.js";
+import { createPki, type Pki } from "../../../provider/clients/pki/create.js";
 import { controlPlaneInput } from "../../../provider/resources/hosted-control-plane/input.js";
 import { controlPlaneSchema } from "../../../provider/resources/hosted-control-plane/schema.js";
 import { fillDefaults } from "../../../provider/terraform/framework/plan.js";

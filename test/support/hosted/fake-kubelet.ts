@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import type { ApiServer } from "../api-server.js";
+import type { ApiServer } from "../programs/api-server.js";
 
 export interface FakeContainer {
   readonly name: string;

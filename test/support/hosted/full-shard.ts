@@ -4,9 +4,9 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { hostedNamespace, memberSelector } from "../../../constructs/spec/hosted-names.js";
 import { inParallel } from "../../../provider/base/parallel.js";
-import { monthOf } from "../../../provider/billing/period.js";
-import { nodeOf, serves } from "../../../provider/cluster/fleet/pods.js";
-import { readUsage } from "../../../provider/cluster/usage/read.js";
+import { nodeOf, serves } from "../../../provider/cluster/hosted/shard/pods.js";
+import { readUsage } from "../../../provider/cluster/hosted/usage/read.js";
+import { monthOf } from "../../../provider/fleet/billing/period.js";
 import { accountTransport } from "../../../provider/manager/account.js";
 import { kubeletReader } from "../../../provider/manager/meter/kubelet.js";
 import { Meter } from "../../../provider/manager/meter/meter.js";
@@ -14,8 +14,8 @@ import { honestHostedControlPlane } from "../../../provider/resources/hosted-con
 import { honestHostedSlot } from "../../../provider/resources/slot/resource.js";
 import type { Context, Resource } from "../../../provider/terraform/framework/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { testContext } from "../context.js";
-import { eventually, type Finished, run } from "../demo-project.js";
+import { eventually, type Finished, run } from "../clusters/demo-project.js";
+import { testContext } from "../fixtures/context.js";
 import { succeeded } from "./bare-shard.js";
 import { type KwokCluster, startKwokCluster } from "./kwok-cluster.js";
 

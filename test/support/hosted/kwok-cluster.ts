@@ -3,12 +3,12 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { inParallel } from "../../../provider/base/parallel.js";
-import { mirroredBinary } from "../../../provider/mirror/build.js";
-import { runProgram } from "../../../provider/mirror/program.js";
-import { componentsOf } from "../../../provider/mirror/versions.js";
-import { type ApiServer, startApiServer } from "../api-server.js";
-import { type TestClock, testClock } from "../clock.js";
-import { kwokBuild, kwokProgram } from "../kwok-program.js";
+import { mirroredBinary } from "../../../provider/clients/mirror/build.js";
+import { runProgram } from "../../../provider/clients/mirror/program.js";
+import { componentsOf } from "../../../provider/clients/mirror/versions.js";
+import { type TestClock, testClock } from "../harness/clock.js";
+import { type ApiServer, startApiServer } from "../programs/api-server.js";
+import { kwokBuild, kwokProgram } from "../programs/kwok.js";
 import { addNode, succeeded } from "./bare-shard.js";
 import { type FakeKubelet, fakeKubelet } from "./fake-kubelet.js";
 

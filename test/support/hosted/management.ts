@@ -3,8 +3,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type WorkloadCluster, workloadCluster } from "../../e2e/workloads/cluster.js";
-import { run } from "../demo-project.js";
-import { must } from "../user-project.js";
+import { run } from "../clusters/demo-project.js";
+import { must } from "../clusters/user-project.js";
 
 export interface Management {
   readonly cluster: WorkloadCluster;

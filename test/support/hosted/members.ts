@@ -2,22 +2,28 @@
 // balancer and machines, a test of the members costs little more than the members.
 import { expect, vi } from "vitest";
 import { hostedNamespace, type MemberLetter, slotServices } from "../../../constructs/spec/hosted-names.js";
-import { podName } from "../../../provider/cluster/hosted/layout.js";
-import { type MemberState, readMembers } from "../../../provider/cluster/hosted/observe.js";
-import { applyAll, retrying } from "../../../provider/cluster/hosted/operation.js";
-import type { ShardSettings } from "../../../provider/cluster/shard/settings.js";
-import { namespaceObject, nodePortOf, policyObject, quotaObject, serviceObjects } from "../../../provider/cluster/shard/slot-objects.js";
-import type { Claim } from "../../../provider/cluster/shard/slots.js";
-import type { Access } from "../../../provider/kube/access.js";
-import { connect, type KubeClient } from "../../../provider/kube/client.js";
-import { createPki } from "../../../provider/pki/create.js";
-import { issueClient } from "../../../provider/pki/issue.js";
+import type { Access } from "../../../provider/clients/kube/access.js";
+import { connect, type KubeClient } from "../../../provider/clients/kube/client.js";
+import { createPki } from "../../../provider/clients/pki/create.js";
+import { issueClient } from "../../../provider/clients/pki/issue.js";
+import { podName } from "../../../provider/cluster/hosted/members/layout.js";
+import { type MemberState, readMembers } from "../../../provider/cluster/hosted/members/observe.js";
+import { applyAll, retrying } from "../../../provider/cluster/hosted/members/operation.js";
+import type { ShardSettings } from "../../../provider/cluster/hosted/shard/settings.js";
+import {
+  namespaceObject,
+  nodePortOf,
+  policyObject,
+  quotaObject,
+  serviceObjects,
+} from "../../../provider/cluster/hosted/shard/slot-objects.js";
+import type { Claim } from "../../../provider/cluster/hosted/shard/slots.js";
 import { honestHostedControlPlane as resource } from "../../../provider/resources/hosted-control-plane/resource.js";
 import { operationOptions } from "../../../provider/resources/shared/session.js";
 import { proposePlan } from "../../../provider/terraform/framework/plan.js";
 import type { Private } from "../../../provider/terraform/framework/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { testContext } from "../context.js";
+import { testContext } from "../fixtures/context.js";
 import { bundleText, controlPlaneConfig } from "./control-plane-config.js";
 import type { Management } from "./management.js";
 

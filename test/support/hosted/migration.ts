@@ -2,14 +2,14 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Access } from "../../../provider/kube/access.js";
-import type { KubeClient } from "../../../provider/kube/client.js";
-import type { KubeObject } from "../../../provider/kube/object.js";
+import type { Access } from "../../../provider/clients/kube/access.js";
+import type { KubeClient } from "../../../provider/clients/kube/client.js";
+import type { KubeObject } from "../../../provider/clients/kube/object.js";
 import type { Props, WorkloadCluster } from "../../e2e/workloads/cluster.js";
-import { startWatcher } from "../api-watcher.js";
-import { startWriter, type Written } from "../api-writer.js";
-import { eventually } from "../demo-project.js";
-import { connectTo } from "../skew-watcher.js";
+import { startWatcher } from "../clusters/api-watcher.js";
+import { startWriter, type Written } from "../clusters/api-writer.js";
+import { eventually } from "../clusters/demo-project.js";
+import { connectTo } from "../clusters/skew-watcher.js";
 import type { TestShard } from "./shard.js";
 
 /** A shard, or null for the cluster's own machines. */

@@ -3,9 +3,9 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ShardHandleProps, ShardProps } from "../../../constructs/index.js";
-import { run } from "../demo-project.js";
-import { type ProgramProject, programProject } from "../program-project.js";
-import { must } from "../user-project.js";
+import { run } from "../clusters/demo-project.js";
+import { type ProgramProject, programProject } from "../clusters/program-project.js";
+import { must } from "../clusters/user-project.js";
 import type { Management } from "./management.js";
 
 export interface TestShard {

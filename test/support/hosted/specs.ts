@@ -1,7 +1,7 @@
 // Specs with a hosted control plane, on any cloud. Nothing is reachable at their shards.
 import type { CloudName } from "../../../constructs/spec/defaults.js";
-import { createAuthorities } from "../../../provider/pki/create.js";
-import { inputOf, theirs } from "../cloud-specs.js";
+import { createAuthorities } from "../../../provider/clients/pki/create.js";
+import { inputOf, theirs } from "../fixtures/cloud-specs.js";
 
 type Json = Readonly<Record<string, unknown>>;
 

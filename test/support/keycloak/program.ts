@@ -1,8 +1,8 @@
 // Keycloak's (Apache-2.0) own distribution from Maven Central, unpacked and configured once in the cache.
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { cacheRoot, createAtomically, exists, withLock } from "../../../provider/mirror/cache.js";
-import { runProgram } from "../../../provider/mirror/program.js";
+import { cacheRoot, createAtomically, exists, withLock } from "../../../provider/clients/mirror/cache.js";
+import { runProgram } from "../../../provider/clients/mirror/program.js";
 import { onPath } from "../../../provider/terraform/runner/find.js";
 
 const keycloakVersion = "26.7.3";

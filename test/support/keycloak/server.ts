@@ -6,9 +6,9 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Agent, fetch } from "undici";
-import { issueCertificate } from "../../../provider/pki/certificate.js";
-import { eventually } from "../demo-project.js";
-import { freePort } from "../free-port.js";
+import { issueCertificate } from "../../../provider/clients/pki/certificate.js";
+import { eventually } from "../clusters/demo-project.js";
+import { freePort } from "../harness/free-port.js";
 import { keycloakDistribution } from "./program.js";
 
 /** In the format of Keycloak's realm export. */

@@ -4,14 +4,14 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, vi } from "vitest";
-import type { KubeClient } from "../../../provider/kube/client.js";
-import type { KubeObject } from "../../../provider/kube/object.js";
-import { cacheRoot } from "../../../provider/mirror/cache.js";
+import type { KubeClient } from "../../../provider/clients/kube/client.js";
+import type { KubeObject } from "../../../provider/clients/kube/object.js";
+import { cacheRoot } from "../../../provider/clients/mirror/cache.js";
 import { onPath } from "../../../provider/terraform/runner/find.js";
-import { startApiServer } from "../api-server.js";
-import { run } from "../demo-project.js";
-import { cliConfigFor } from "../provider-binary.js";
-import { must } from "../user-project.js";
+import { run } from "../clusters/demo-project.js";
+import { must } from "../clusters/user-project.js";
+import { startApiServer } from "../programs/api-server.js";
+import { cliConfigFor } from "../programs/provider-binary.js";
 
 export const kubernetesProvider = { source: "hashicorp/kubernetes", version: "3.1.0" };
 

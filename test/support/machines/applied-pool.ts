@@ -3,8 +3,8 @@
 import { randomUUID } from "node:crypto";
 import { type Arg, isRef, isText, refsIn, type VendorResource } from "../../../constructs/iaas/resource.js";
 import { terraformJson } from "../../../constructs/iaas/terraform-json.js";
-import { type Workspace, workspace } from "../terraform.js";
-import { toyProvider } from "../toy-provider.js";
+import { toyProvider } from "../fakes/providers/toy-provider.js";
+import { type Workspace, workspace } from "../programs/terraform.js";
 import { type Rig, userData } from "./contract.js";
 import type { poolOn } from "./pool.js";
 

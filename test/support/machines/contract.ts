@@ -1,12 +1,12 @@
-// What every client of elastic machines guarantees (provider/clouds/machines/port.ts), to run against a cloud's API or its fake.
+// What every client of elastic machines guarantees (provider/clouds/shared/machines.ts), to run against a cloud's API or its fake.
 
 import { randomBytes, randomUUID } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { expect, it, vi } from "vitest";
 import { systemClock } from "../../../provider/base/clock.js";
-import type { Caller, CloudAccess, CloudMachine, CloudResult, MachineCloud, NewMachine } from "../../../provider/clouds/machines/port.js";
-import { removePool } from "../../../provider/cluster/pools/remove.js";
-import type { KubeClient } from "../../../provider/kube/client.js";
+import type { KubeClient } from "../../../provider/clients/kube/client.js";
+import type { Caller, CloudAccess, CloudMachine, CloudResult, MachineCloud, NewMachine } from "../../../provider/clouds/shared/machines.js";
+import { removePool } from "../../../provider/cluster/autoscaling/remove.js";
 
 export interface Rig {
   readonly access: CloudAccess;

@@ -1,4 +1,4 @@
-import type { NewMachine } from "../../../provider/clouds/machines/port.js";
+import type { NewMachine } from "../../../provider/clouds/shared/machines.js";
 import { userData } from "./contract.js";
 
 /** A request for an elastic machine, for tests that replace what their cloud needs. */

@@ -3,9 +3,9 @@ import { build } from "../../../constructs/blueprint/build.js";
 import { mapCluster } from "../../../constructs/iaas/map.js";
 import type { Context } from "../../../constructs/iaas/mapping.js";
 import { mappings } from "../../../constructs/iaas/registry.js";
-import { specOf } from "../blueprint.js";
-import { integrationOn } from "../cloud-integration.js";
-import { inputOf, type Want } from "../cloud-specs.js";
+import { specOf } from "../fixtures/blueprint.js";
+import { integrationOn } from "../fixtures/cloud-integration.js";
+import { inputOf, type Want } from "../fixtures/cloud-specs.js";
 
 export const poolClouds = ["aws", "k2", "openstack", "hcloud"] as const;
 export type PoolCloud = (typeof poolClouds)[number];

@@ -1,6 +1,6 @@
 // Nova's hypervisors here are nova's own fakes: a server is ACTIVE and nothing boots. Its user-data is read where nova keeps it.
-import { type Agents, follow } from "../stand-in/followed.js";
-import type { Timing } from "../stand-in/machines.js";
+import { type Agents, follow } from "../fakes/kube/followed.js";
+import type { Timing } from "../fakes/kube/machines.js";
 import type { OpenStack } from "./api.js";
 
 export type { Agents };

@@ -1,5 +1,5 @@
 // OpenStack's Terraform provider at the pinned version.
-import { cliConfigFor, type PinnedProvider, type ProviderBinary, providerBinary } from "../provider-binary.js";
+import { cliConfigFor, type PinnedProvider, type ProviderBinary, providerBinary } from "../programs/provider-binary.js";
 
 export const providerSource = "terraform-provider-openstack/openstack";
 export const providerVersion = "3.4.0";

@@ -2,8 +2,8 @@
 
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
+import { sampleHandle } from "../../../provider/service/clusters/management-clusters.js";
 import { merged } from "../../../provider/service/core/json.js";
-import { sampleHandle } from "../../../provider/service/fleet/management-clusters.js";
 import type { Store } from "../../../provider/service/server/start.js";
 import type { ProjectDeclaration } from "../../../provider/service/tenancy/declaration.js";
 import { declare, findAccount } from "../../../provider/service/tenancy/operator.js";

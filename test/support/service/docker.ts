@@ -2,7 +2,7 @@
 import { createCore } from "../../../provider/clouds/local/core.js";
 import { parseHost } from "../../../provider/clouds/local/host.js";
 import { ownedClusters, removeOwned } from "../../../provider/clouds/local/owned.js";
-import { engineHost } from "../../../provider/cluster/local/engine-host.js";
+import { engineHost } from "../../../provider/cluster/health/local/engine-host.js";
 
 async function withEngine<T>(work: (core: ReturnType<typeof createCore>) => Promise<T>): Promise<T> {
   const core = createCore(parseHost(engineHost(process.env)));

@@ -1,7 +1,7 @@
 // An exported configuration as its tenant uses it: with the installed provider and nothing of the service.
 import { join } from "node:path";
-import { run } from "../demo-project.js";
-import { must } from "../user-project.js";
+import { run } from "../clusters/demo-project.js";
+import { must } from "../clusters/user-project.js";
 
 /** Initializes the folder. `cli`: the path of honest-paas. */
 export async function outside(cli: string, folder: string) {

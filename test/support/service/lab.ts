@@ -15,7 +15,7 @@ import { type ProjectDeclaration, parseDeclaration } from "../../../provider/ser
 import type { AccessKey } from "../../../provider/service/tenancy/keys.js";
 import { createAccountKey, declare } from "../../../provider/service/tenancy/operator.js";
 import { service as bundle } from "../../../tsup.config.js";
-import { freePort } from "../free-port.js";
+import { freePort } from "../harness/free-port.js";
 import { controls } from "./fake-run.js";
 
 export interface ServiceProcess {

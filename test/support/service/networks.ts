@@ -2,7 +2,7 @@
 import type { CloudName } from "../../../constructs/spec/defaults.js";
 import type { Json } from "../../../provider/service/core/model.js";
 import type { NetworkSettings } from "../../../provider/service/core/project.js";
-import { inputOf } from "../cloud-specs.js";
+import { inputOf } from "../fixtures/cloud-specs.js";
 
 export function networkSettings(cloud: CloudName): {
   readonly cluster: Json;

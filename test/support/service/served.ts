@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { resolve } from "node:path";
-import { freePort } from "../free-port.js";
+import { freePort } from "../harness/free-port.js";
 import { until } from "./client.js";
 
 export const builtCli = resolve(import.meta.dirname, "../../../dist/cli/honest-paas.js");

@@ -1,10 +1,10 @@
 // The clouds' Terraform providers, reduced to one decision: whether a change replaces an object.
 import { createHash } from "node:crypto";
-import type { Vendor } from "../../../provider/managed/vendor.js";
+import type { Vendor } from "../../../provider/composite/vendor.js";
 import { equalValues } from "../../../provider/terraform/framework/equal.js";
 import { type ObjectValue, unknown, type Value } from "../../../provider/terraform/framework/value.js";
-import { ec2Replace } from "../stand-in-ec2.js";
-import { hcloudReplace } from "../stand-in-hcloud.js";
+import { ec2Replace } from "../fakes/providers/ec2.js";
+import { hcloudReplace } from "../fakes/providers/hcloud.js";
 
 /** The ForceNew arguments in the source of terraform-provider-openstack 3.4.0, as far as the mapping sets them. */
 const openstackReplace: Readonly<Record<string, readonly string[]>> = {

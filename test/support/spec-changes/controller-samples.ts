@@ -1,6 +1,6 @@
 // Sample changes of the settings of the clouds' controllers and of workload identity.
 import type { CloudName } from "../../../constructs/spec/defaults.js";
-import { integrationOn } from "../cloud-integration.js";
+import { integrationOn } from "../fixtures/cloud-integration.js";
 import type { Patch, Sample } from "./samples.js";
 
 export function controllerSamples(cloud: CloudName, ca: string): Readonly<Record<string, Sample>> {

@@ -3,11 +3,11 @@ import { expect } from "vitest";
 import type { CloudName } from "../../../constructs/spec/defaults.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import { clusterSchema, follow, isMap, memberOf, type SchemaNode } from "../../../constructs/spec/schema.js";
-import type { Change } from "../../../provider/managed/change.js";
-import { type Json, parseSpec } from "../../../provider/managed/input.js";
-import type { Inventory } from "../../../provider/managed/instance.js";
+import type { Change } from "../../../provider/composite/change.js";
+import { type Json, parseSpec } from "../../../provider/composite/input.js";
+import type { Inventory } from "../../../provider/composite/instance.js";
 import { fixedChanges, isOtherCluster } from "../../../provider/resources/composite/immutable.js";
-import { clouds, inputOf } from "../cloud-specs.js";
+import { clouds, inputOf } from "../fixtures/cloud-specs.js";
 import { errorsIn, planChange, runningCluster } from "./planner.js";
 import { common, type Patch, type Sample, samplesOn, valuesOf } from "./samples.js";
 

@@ -3,23 +3,23 @@
 
 import type { VendorResource } from "../../../constructs/iaas/resource.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import { clientOver } from "../../../provider/kube/client.js";
-import { failed } from "../../../provider/kube/outcome.js";
-import { evaluateWhole } from "../../../provider/managed/evaluate.js";
-import { forecast } from "../../../provider/managed/forecast.js";
-import { dependenciesOf, inOrder } from "../../../provider/managed/graph.js";
-import { inProcessVendor } from "../../../provider/managed/in-process.js";
-import type { Inventory, InventoryEntry } from "../../../provider/managed/instance.js";
-import { configOf, type Plan, planAll } from "../../../provider/managed/plan.js";
-import { resolveArgs } from "../../../provider/managed/resolve.js";
-import type { Vendor, VendorOf } from "../../../provider/managed/vendor.js";
+import { clientOver } from "../../../provider/clients/kube/client.js";
+import { failed } from "../../../provider/clients/kube/outcome.js";
+import { evaluateWhole } from "../../../provider/composite/evaluate.js";
+import { forecast } from "../../../provider/composite/forecast.js";
+import { dependenciesOf, inOrder } from "../../../provider/composite/graph.js";
+import { inProcessVendor } from "../../../provider/composite/in-process.js";
+import type { Inventory, InventoryEntry } from "../../../provider/composite/instance.js";
+import { configOf, type Plan, planAll } from "../../../provider/composite/plan.js";
+import { resolveArgs } from "../../../provider/composite/resolve.js";
+import type { Vendor, VendorOf } from "../../../provider/composite/vendor.js";
 import { loadProvider } from "../../../provider/provider.js";
 import { withoutCaGuard } from "../../../provider/resources/pki/replacement.js";
 import { portOutputs, tenantOf } from "../../../provider/resources/slot/schema.js";
 import type { Diagnostic } from "../../../provider/terraform/framework/diagnostic.js";
 import type { Context } from "../../../provider/terraform/framework/resource.js";
 import { isUnknown, type ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { testContext } from "../context.js";
+import { testContext } from "../fixtures/context.js";
 import { assignedValue, cloudVendor } from "./cloud-vendor.js";
 
 /** The plans of a hosted control plane ask its management cluster. */

@@ -1,9 +1,9 @@
 // A sample change of every spec field. `*` in a path stands for the node group "web", the first zone's subnets, or the key "one".
 
 import type { CloudName } from "../../../constructs/spec/defaults.js";
-import { createAuthorities } from "../../../provider/pki/create.js";
-import { integrationOn } from "../cloud-integration.js";
-import { inputOf, theirs, worldOf } from "../cloud-specs.js";
+import { createAuthorities } from "../../../provider/clients/pki/create.js";
+import { integrationOn } from "../fixtures/cloud-integration.js";
+import { inputOf, theirs, worldOf } from "../fixtures/cloud-specs.js";
 import { accessSamples } from "./access-samples.js";
 import { addonSamples } from "./addon-samples.js";
 import { catalogueSamples } from "./catalogue-samples.js";

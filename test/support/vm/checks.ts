@@ -1,7 +1,7 @@
 // What must hold of the cluster after bootstrap and after every disruption.
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
-import { imageNames } from "../../../provider/mirror/images.js";
+import { imageNames } from "../../../provider/clients/mirror/images.js";
 import type { Cloud } from "./cloud.js";
 import type { Guest } from "./guest.js";
 import { metadataAddress, worker } from "./layout.js";

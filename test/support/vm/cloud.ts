@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freePort } from "../free-port.js";
+import { freePort } from "../harness/free-port.js";
 import { Daemon } from "./daemon.js";
 import type { Upstream } from "./fixtures.js";
 import { Guest } from "./guest.js";

@@ -2,8 +2,8 @@
 // fixtures.ts adds that to each guest's copy, so a changed fixture costs no new build.
 import { chmod, copyFile, mkdir, readdir, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Architecture } from "../../../provider/mirror/artefact.js";
-import { cacheRoot, createAtomically, exists, hashOf, withLock } from "../../../provider/mirror/cache.js";
+import type { Architecture } from "../../../provider/clients/mirror/artefact.js";
+import { cacheRoot, createAtomically, exists, hashOf, withLock } from "../../../provider/clients/mirror/cache.js";
 import { requirePrograms, run } from "./host.js";
 
 const suite = "trixie";

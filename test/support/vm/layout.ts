@@ -1,6 +1,6 @@
 // The fake cloud's fixed facts, shared by the Terraform stack, the config drives and the network.
 import { workerNodeName } from "../../../constructs/blueprint/machine-spec.js";
-import type { Architecture } from "../../../provider/mirror/artefact.js";
+import type { Architecture } from "../../../provider/clients/mirror/artefact.js";
 
 export const kubernetesVersion = "1.36.3";
 export const clusterName = "vm";

@@ -1,13 +1,13 @@
 // The mirror whose files the fake upstream serves: everything for the control plane node, and what a worker needs for the worker's
 // architecture. It is apart from the cache's own mirror, which other tests expect to be complete for each architecture in it.
 import { join } from "node:path";
-import { buildMirror, type Progress, withMirrorLock } from "../../../provider/mirror/build.js";
-import { cacheRoot } from "../../../provider/mirror/cache.js";
-import { readContents } from "../../../provider/mirror/contents.js";
-import { crossCompilers } from "../../../provider/mirror/images.js";
-import { type Item, itemsOf, stateOf } from "../../../provider/mirror/plan.js";
-import { buildFromSource } from "../../../provider/mirror/source-build.js";
-import { type Components, componentsOf } from "../../../provider/mirror/versions.js";
+import { buildMirror, type Progress, withMirrorLock } from "../../../provider/clients/mirror/build.js";
+import { cacheRoot } from "../../../provider/clients/mirror/cache.js";
+import { readContents } from "../../../provider/clients/mirror/contents.js";
+import { crossCompilers } from "../../../provider/clients/mirror/images.js";
+import { type Item, itemsOf, stateOf } from "../../../provider/clients/mirror/plan.js";
+import { buildFromSource } from "../../../provider/clients/mirror/source-build.js";
+import { type Components, componentsOf } from "../../../provider/clients/mirror/versions.js";
 import { requirePrograms } from "./host.js";
 import { kubernetesVersion, worker } from "./layout.js";
 

@@ -1,7 +1,7 @@
 // The switch and the upstream server, in a process of their own so that kept guests keep their network. Runs in the cloud's folder.
 import { once } from "node:events";
-import { writeAtomic } from "../../../provider/mirror/cache.js";
-import { createUpstreamCertificate, serveUpstream, upstreamHosts } from "../upstream-server.js";
+import { writeAtomic } from "../../../provider/clients/mirror/cache.js";
+import { createUpstreamCertificate, serveUpstream, upstreamHosts } from "../fakes/clouds/upstream-server.js";
 import type { ServedUpstream } from "./cloud.js";
 import { metadataAddress } from "./layout.js";
 import { mirrorFolder } from "./mirror.js";

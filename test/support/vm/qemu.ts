@@ -1,5 +1,5 @@
 // The QEMU command line of a guest. Paths are relative to the guest's folder.
-import type { Architecture } from "../../../provider/mirror/artefact.js";
+import type { Architecture } from "../../../provider/clients/mirror/artefact.js";
 import { hasKvm } from "./host.js";
 import type { Image } from "./image.js";
 import { controlPlane, etcdVolumeId, type Machine } from "./layout.js";

@@ -4,8 +4,8 @@ import { appendFileSync, existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { type Finished, run } from "../demo-project.js";
-import { kubectlFolder } from "../kubectl.js";
+import { type Finished, run } from "../clusters/demo-project.js";
+import { kubectlFolder } from "../programs/kubectl.js";
 import { clusterName, controlPlane, etcdVolumeId, kubernetesVersion, type Machine, network, worker } from "./layout.js";
 
 const root = resolve(import.meta.dirname, "../../..");

@@ -10,7 +10,7 @@ import { unhonoured } from "../../../constructs/iaas/capabilities.js";
 import { mapCluster } from "../../../constructs/iaas/map.js";
 import type { Mapping } from "../../../constructs/iaas/mapping.js";
 import * as resource from "../../../constructs/iaas/resource.js";
-import { specOf } from "../../support/blueprint.js";
+import { specOf } from "../../support/fixtures/blueprint.js";
 import { root } from "./sources.js";
 
 const guide = readFileSync(join(root, "docs/internals/add-a-cloud.md"), "utf8");
@@ -70,7 +70,7 @@ describe("the mapping of the guide", () => {
     expect(complaints({ ...without, [registry]: read(registry) }).join()).toContain("'meadow' is missing");
     const line = read(registry)
       .replace("  local,\n", "  local,\n  meadow,\n")
-      .replace('import { local } from "./local.js";', '$&\nimport { meadow } from "./meadow.js";');
+      .replace('import { local } from "./local/index.js";', '$&\nimport { meadow } from "./meadow.js";');
     expect(complaints({ ...without, [registry]: line })).toEqual([]);
   });
 

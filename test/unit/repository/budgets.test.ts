@@ -36,7 +36,7 @@ it("has no leftovers of work in code and documents", () => {
   expect(found).toEqual([]);
 });
 
-// provider/kube/time-limit.ts says why
+// provider/clients/kube/time-limit.ts says why
 it("joins no signals in a way that lets a limit of time be forgotten", () => {
   const forgetful = /AbortSignal\.any\(/;
   expect(others.filter(({ text }) => forgetful.test(text)).map(({ path }) => path)).toEqual([]);

@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { clouds, clusterOn } from "../../support/cloud-specs.js";
-import { firewallTable } from "../../support/firewall-table.js";
+import { firewallTable } from "../../support/checks/firewall-table.js";
+import { clouds, clusterOn } from "../../support/fixtures/cloud-specs.js";
 import { root } from "./sources.js";
 
 const read = (name: string): string => readFileSync(join(root, "docs/clouds", `${name}.md`), "utf8");

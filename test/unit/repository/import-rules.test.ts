@@ -4,6 +4,8 @@ import { importsOf, sources } from "./sources.js";
 
 interface Rule {
   readonly folder: string;
+  /** A subfolder to which only its own rule applies. */
+  readonly except?: string;
   /** Ours, as prefixes; the folder itself and `shared` are always allowed. */
   readonly ours: readonly string[];
   /** Packages. node:… is allowed unless `pure`. */
@@ -14,8 +16,8 @@ interface Rule {
 
 const contractTypes = ["constructs/spec/", "constructs/blueprint/"];
 
-const clients = ["kube", "pki", "backup", "mirror", "helm", "net", "clouds"].map((folder) => `provider/${folder}/`);
-const shared = ["provider/base/", "provider/billing/", "provider/waves/"];
+const clients = ["provider/clients/", "provider/clouds/"];
+const shared = ["provider/base/", "provider/fleet/"];
 const framework = "provider/terraform/framework/";
 const duration = "constructs/spec/duration.ts";
 
@@ -36,50 +38,48 @@ const rules: readonly Rule[] = [
     why: "the only part that loads cdktf, and never the provider",
   },
   { folder: "provider/base", ours: [], packages: [], why: "utilities that know neither clusters nor Terraform" },
-  { folder: "provider/waves", ours: [], packages: [], pure: true, why: "the CLI and the service share one wave planner" },
-  { folder: "provider/billing", ours: [], packages: [], pure: true, why: "a bill is a function of records and prices" },
+  { folder: "provider/fleet", ours: [], packages: [], pure: true, why: "the CLI and the service share one wave planner and one bill" },
   { folder: "provider/terraform", ours: [], packages: ["semver", "lossless-json"], why: "Terraform's protocol and CLI; knows no cluster" },
   { folder: "provider/terraform/framework", ours: [], packages: [], why: "resource authors do not see the wire format" },
   { folder: "provider/terraform/configuration", ours: [framework], packages: ["yaml"], why: "reads .tf files; knows no cluster" },
-  { folder: "provider/net", ours: [], packages: [], why: "proxies, for every outgoing client" },
-  { folder: "provider/kube", ours: ["provider/net/", duration], packages: ["undici", "yaml", "tar-stream"], why: "a Kubernetes client" },
+  { folder: "provider/clients/kube", ours: [duration], packages: ["undici", "yaml", "tar-stream"], why: "a Kubernetes client" },
   {
-    folder: "provider/pki",
+    folder: "provider/clients/pki",
     ours: ["constructs/blueprint/api-server.ts", "constructs/spec/content/pem.ts"],
     packages: ["@peculiar/x509", "reflect-metadata"],
     why: "certificates and keys",
   },
   {
-    folder: "provider/backup",
-    ours: ["provider/net/"],
+    folder: "provider/clients/s3",
+    ours: [],
     packages: ["aws4fetch", "fast-xml-parser"],
     why: "an S3 client and the snapshot format",
   },
   {
-    folder: "provider/mirror",
+    folder: "provider/clients/mirror",
     ours: ["constructs/spec/versions.json", "constructs/spec/component-images.ts", "provider/terraform/runner/find.ts"],
     packages: ["undici", "tar-stream"],
     why: "downloads and builds what nodes install",
   },
   {
-    folder: "provider/helm",
-    ours: ["provider/kube/", "provider/mirror/", "provider/terraform/runner/find.ts"],
+    folder: "provider/clients/helm",
+    ours: ["provider/clients/kube/", "provider/clients/mirror/", "provider/terraform/runner/find.ts"],
     packages: [],
     why: "pulls and renders charts; knows no cluster",
   },
   {
     folder: "provider/clouds",
-    ours: [framework, "provider/net/", "provider/terraform/shim/"],
+    ours: [framework, "provider/terraform/shim/"],
     packages: ["undici", "tar-stream", "aws4fetch", "fast-xml-parser"],
     why: "knows no cluster",
   },
   {
-    folder: "provider/clouds/machines",
-    ours: ["provider/clouds/local/", "provider/net/"],
-    packages: ["aws4fetch", "fast-xml-parser"],
-    why: "the manager bundles these clients, so they stay small",
+    folder: "provider/cluster/lifecycle/rollout",
+    ours: contractTypes,
+    packages: [],
+    pure: true,
+    why: "rollout order and preflight checks are pure",
   },
-  { folder: "provider/cluster/rollout", ours: contractTypes, packages: [], pure: true, why: "rollout order and preflight checks are pure" },
   {
     folder: "provider/cluster",
     ours: [...contractTypes, ...clients, "provider/terraform/runner/"],
@@ -93,7 +93,7 @@ const rules: readonly Rule[] = [
     why: "runs inside the cluster; knows no Terraform resource",
   },
   {
-    folder: "provider/managed",
+    folder: "provider/composite",
     ours: [...contractTypes, ...clients, "constructs/iaas/", "provider/terraform/", "provider/cluster/"],
     packages: [],
     why: "plans and applies a graph of resources that it is given",
@@ -113,15 +113,16 @@ const rules: readonly Rule[] = [
   },
   {
     folder: "provider/service",
+    except: "provider/service/capi/",
     ours: [
       ...contractTypes,
       "constructs/iaas/",
       "provider/terraform/",
-      "provider/managed/",
-      "provider/pki/",
-      "provider/helm/values.ts",
+      "provider/composite/",
+      "provider/clients/pki/",
+      "provider/clients/helm/values.ts",
       "provider/resources/composite/immutable.ts",
-      "provider/kube/",
+      "provider/clients/kube/",
       "provider/cluster/",
     ],
     packages: [
@@ -146,15 +147,14 @@ const rules: readonly Rule[] = [
     why: "the service has no cloud client: it only runs Terraform",
   },
   {
-    folder: "provider/capi",
-    ours: ["provider/kube/", "provider/manager/account.ts", "provider/manager/feature.ts"],
+    folder: "provider/service/capi",
+    ours: ["provider/clients/kube/", "provider/manager/account.ts", "provider/manager/feature.ts"],
     packages: ["aws4fetch", "yaml"],
     why: "the Cluster API provider is an ordinary client of the service",
   },
   {
     folder: "provider/cli",
     ours: [
-      "provider/capi/",
       "provider/manager/account.ts",
       "provider/manager/loop.ts",
       "provider/service/",
@@ -162,7 +162,7 @@ const rules: readonly Rule[] = [
       "constructs/spec/",
       "provider/version.ts",
       "provider/cluster/",
-      "provider/managed/",
+      "provider/composite/",
       "provider/terraform/",
     ],
     packages: ["openid-client", "undici", "yaml"],
@@ -177,6 +177,33 @@ const never: readonly (readonly [string, RegExp, string])[] = [
   ["constructs", /^provider\//, "constructs never load the provider"],
 ];
 
+/** The subfolders of a folder, lowest layer first. Each imports only from lower layers; those of one layer are separated by spaces. */
+const layers: Readonly<Record<string, readonly string[]>> = {
+  "provider/clients": ["kube pki s3 mirror", "helm"],
+  "provider/clouds": ["shared", "aws hcloud openstack local"],
+  "provider/cluster": ["access lifecycle", "components backup", "addons autoscaling hosted", "health"],
+  "provider/resources": [
+    "shared",
+    "pki boot node local shard move adoption kubeconfig spec versions addon-versions",
+    "barrier pool slot composite",
+    "hosted-control-plane cluster addon",
+    "node-group",
+  ],
+  "provider/service": [
+    "core capi",
+    "store run",
+    "network",
+    "billing",
+    "clusters",
+    "tenancy fleet",
+    "auth engine",
+    "aws",
+    "api",
+    "console",
+    "server",
+  ],
+};
+
 /** Enough for pure code: no files, no network, no processes. */
 const pureBuiltins = ["node:crypto", "node:net"];
 
@@ -187,10 +214,11 @@ const packageOf = (specifier: string): string =>
     .join("/");
 const isOurs = (specifier: string): boolean => /^(constructs|provider|examples|test|cloud-init)\/|^package\.json$/.test(specifier);
 
-describe.each(rules)("$folder: $why", ({ folder, ours, packages, pure }) => {
+describe.each(rules)("$folder: $why", ({ folder, except, ours, packages, pure }) => {
   it("imports only what it may", () => {
     const wrong: string[] = [];
     for (const source of sources([folder], /\.ts$/)) {
+      if (except && source.path.startsWith(except)) continue;
       for (const specifier of importsOf(source)) {
         const builtin = specifier.startsWith("node:");
         const allowed = builtin
@@ -203,6 +231,28 @@ describe.each(rules)("$folder: $why", ({ folder, ours, packages, pure }) => {
       }
     }
     expect(wrong).toEqual([]);
+  });
+});
+
+describe.each(Object.entries(layers))("the subfolders of %s", (folder, order) => {
+  const subfolderOf = (path: string) => new RegExp(`^${folder}/([^/]+)/`).exec(path)?.[1];
+  const layerOf = (name: string) => order.findIndex((layer) => layer.split(" ").includes(name));
+  const files = sources([folder], /\.tsx?$/);
+
+  it("each have a layer", () => {
+    const found = new Set(files.flatMap(({ path }) => subfolderOf(path) ?? []));
+    expect([...found].sort()).toEqual(order.join(" ").split(" ").sort());
+  });
+
+  it("import only from lower layers", () => {
+    const upward = files.flatMap((source) =>
+      importsOf(source).flatMap((specifier) => {
+        const from = subfolderOf(source.path);
+        const to = subfolderOf(specifier);
+        return from && to && from !== to && layerOf(to) >= layerOf(from) ? [`${source.path} imports ${specifier}`] : [];
+      }),
+    );
+    expect(upward).toEqual([]);
   });
 });
 
@@ -219,7 +269,7 @@ it("has a rule for every folder", () => {
   const folders = new Set(
     sources(["constructs", "provider"], /\.ts$/).map(({ path }) => path.split("/").slice(0, -1).slice(0, 2).join("/")),
   );
-  const known = new Set(rules.map((rule) => rule.folder));
+  const known = new Set([...rules.map((rule) => rule.folder), ...Object.keys(layers)]);
   expect([...folders].filter((folder) => !known.has(folder) && folder.includes("/")).sort()).toEqual([]);
 });
 

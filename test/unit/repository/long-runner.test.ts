@@ -5,7 +5,7 @@ import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { openWorld } from "../../support/open-world.js";
+import { openWorld } from "../../support/harness/open-world.js";
 import { root } from "./sources.js";
 
 // the runner is a shell script that asks Git

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { expect, it } from "vitest";
-import { openWorld } from "../../support/open-world.js";
+import { openWorld } from "../../support/harness/open-world.js";
 import { root, sources } from "./sources.js";
 
 // the workflow takes its matrix from the script's output

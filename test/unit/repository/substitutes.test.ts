@@ -5,10 +5,10 @@ import { expect, it } from "vitest";
 import { cloudImages } from "../../../constructs/spec/cloud-images.js";
 import { componentImages } from "../../../constructs/spec/component-images.js";
 import table from "../../../constructs/spec/versions.json" with { type: "json" };
-import { helmVersion } from "../../../provider/helm/program.js";
-import { componentRecipe } from "../../../provider/mirror/component-recipes.js";
-import { openTofuVersion } from "../../../provider/mirror/open-tofu.js";
-import { substitutes } from "../../../provider/mirror/substitute.js";
+import { helmVersion } from "../../../provider/clients/helm/program.js";
+import { componentRecipe } from "../../../provider/clients/mirror/component-recipes.js";
+import { openTofuVersion } from "../../../provider/clients/mirror/open-tofu.js";
+import { substitutes } from "../../../provider/clients/mirror/substitute.js";
 import { root } from "./sources.js";
 
 const read = (path: string): string => readFileSync(join(root, path), "utf8");

@@ -1,6 +1,6 @@
 // The routes for elastic machines. They never touch a machine that Terraform manages.
 import { createHash } from "node:crypto";
-import type { CloudMachine } from "../../machines/port.js";
+import type { CloudMachine } from "../../shared/machines.js";
 import { listElasticMachines } from "../elastic.js";
 import { templatesOf } from "../elastic-templates.js";
 import { instanceTypeLabel, poolLabel, revisionLabel } from "../labels.js";

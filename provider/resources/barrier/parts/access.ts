@@ -1,11 +1,10 @@
 // Who may use the cluster: the attributes oidc and role_bindings of honest_barrier.
-import type { Problem } from "../../../../constructs/spec/problem.js";
 import { type Issuer, issuerProblems } from "../../../../constructs/spec/rules/oidc.js";
-import { awaitIssuers, oidcObjects } from "../../../cluster/core/oidc.js";
-import { createNamespaces, type RoleBinding, roleBindingObjects } from "../../../cluster/core/role-bindings.js";
-import { type Diagnostic, error } from "../../../terraform/framework/diagnostic.js";
+import { awaitIssuers, oidcObjects } from "../../../cluster/components/oidc.js";
+import { createNamespaces, type RoleBinding, roleBindingObjects } from "../../../cluster/components/role-bindings.js";
 import type { Attribute } from "../../../terraform/framework/schema.js";
 import { hasUnknown, type Value } from "../../../terraform/framework/value.js";
+import { asDiagnostic } from "../../shared/messages.js";
 import type { SystemPart } from "./part.js";
 
 const required = (description: string): Attribute => ({ type: "string", required: true, description });
@@ -13,11 +12,6 @@ const optional = (description: string): Attribute => ({ type: "string", optional
 
 /** Empty while any of it is unknown. */
 const itemsOf = <T>(value: Value | undefined): readonly T[] => (Array.isArray(value) && !hasUnknown(value) ? (value as readonly T[]) : []);
-
-export function asDiagnostic({ path, message, got, allowed, fix }: Problem): Diagnostic {
-  const more = [got === undefined ? [] : `Got: ${JSON.stringify(got)}.`, allowed ? `Allowed: ${allowed}.` : [], fix ? `Fix: ${fix}.` : []];
-  return error("invalid-value", `Invalid value for ${path.at(-1)}`, [`${path.join(".")} ${message}.`, ...more.flat()].join(" "), path);
-}
 
 export const oidc: SystemPart = {
   name: "oidc",

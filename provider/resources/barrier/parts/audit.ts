@@ -1,12 +1,12 @@
 // The attribute audit_target of honest_barrier: a Secret that tells the agents where to upload the audit log.
 import { auditBucketProblems } from "../../../../constructs/spec/rules/audit.js";
-import { managedLabels } from "../../../cluster/core/parts.js";
-import { systemNamespace } from "../../../kube/object.js";
+import { systemNamespace } from "../../../clients/kube/object.js";
+import { managedLabels } from "../../../cluster/components/parts.js";
 import { hasUnknown, type ObjectValue } from "../../../terraform/framework/value.js";
 import { isObject } from "../../shared/decode.js";
+import { asDiagnostic } from "../../shared/messages.js";
 import { backupKeys, backupPolicy, s3Attribute } from "../backup.js";
 import { hasControlPlaneNodes } from "../control-plane.js";
-import { asDiagnostic } from "./access.js";
 import type { SystemPart } from "./part.js";
 
 /** The bucket has the shape and the defaults of a backup's. */

@@ -1,7 +1,7 @@
 // The Cluster Autoscaler and its manager as a system part.
 import { defaultAutoscalerVersion } from "../../../../constructs/spec/autoscaler-versions.js";
 import { toSeconds } from "../../../../constructs/spec/duration.js";
-import { awaitAutoscaler } from "../../../cluster/core/await-autoscaler.js";
+import { awaitAutoscaler } from "../../../cluster/autoscaling/await-autoscaler.js";
 import { type Diagnostic, error } from "../../../terraform/framework/diagnostic.js";
 import type { Attribute } from "../../../terraform/framework/schema.js";
 import type { ObjectValue } from "../../../terraform/framework/value.js";
@@ -73,7 +73,7 @@ export const autoscaler: SystemPart = {
       unneededSeconds: toSeconds(text(given.scale_down_unneeded_time) ?? "") ?? 600,
       utilizationThreshold: Number(given.scale_down_utilization_threshold ?? 0.5),
     };
-    const { autoscalerObjects } = await import("../../../cluster/core/autoscaler.js");
+    const { autoscalerObjects } = await import("../../../cluster/autoscaling/autoscaler.js");
     return autoscalerObjects(settings, core, await programText("manager", context));
   },
   awaitReady: awaitAutoscaler,

@@ -13,11 +13,11 @@ export const cloudControllers: SystemPart = {
   async objects({ barrier, core }) {
     const integration = integrationOf(barrier);
     if (!integration || !isControllerCloud(integration.cloud)) return [];
-    const { cloudObjects } = await import("../../../cluster/core/clouds/objects.js");
+    const { cloudObjects } = await import("../../../cluster/components/cloud-controllers/objects.js");
     return cloudObjects({ ...integration, cloud: integration.cloud, cluster: core.cluster }, core.version);
   },
   async awaitReady(client, options) {
-    const { awaitControllers } = await import("../../../cluster/core/clouds/readiness.js");
+    const { awaitControllers } = await import("../../../cluster/components/cloud-controllers/readiness.js");
     return awaitControllers(client, options);
   },
 };

@@ -1,6 +1,6 @@
 // The attribute cloud_integration of honest_barrier and its decoded form.
 
-import type { CloudIntegration } from "../../../cluster/core/integration.js";
+import type { CloudIntegration } from "../../../clouds/shared/integration.js";
 import type { Attribute } from "../../../terraform/framework/schema.js";
 import type { ObjectValue } from "../../../terraform/framework/value.js";
 import { isUnknown } from "../../../terraform/framework/value.js";

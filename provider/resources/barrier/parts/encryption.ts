@@ -1,8 +1,9 @@
 // After a restore, Secrets have the key of their snapshot, or none. This part rewrites them once for each restore.
-import { managedLabels } from "../../../cluster/core/parts.js";
-import { record } from "../../../cluster/facts/node-status.js";
-import { configMap, systemNamespace } from "../../../kube/object.js";
-import { ok, withContext } from "../../../kube/outcome.js";
+
+import { configMap, systemNamespace } from "../../../clients/kube/object.js";
+import { ok, withContext } from "../../../clients/kube/outcome.js";
+import { managedLabels } from "../../../cluster/components/parts.js";
+import { record } from "../../../cluster/lifecycle/facts/node-status.js";
 import type { SystemPart } from "./part.js";
 
 const name = "honest-paas-encryption";
@@ -33,7 +34,7 @@ export const restoredSecrets: SystemPart = {
     if (!marker.ok) return marker;
     const { restore, rewritten } = record(marker.value?.data);
     if (restore === rewritten) return ok(null);
-    const { rewriteSecrets } = await import("../../../cluster/keys/secrets.js");
+    const { rewriteSecrets } = await import("../../../cluster/lifecycle/keys/secrets.js");
     const outcome = await rewriteSecrets(client, options);
     if (!outcome.ok) return withContext(outcome.failure, "encrypting the restored Secrets with the current key");
     const noted = await client.patch(configMap(name), { data: { rewritten: restore } }, call);

@@ -1,11 +1,11 @@
 // Evaluates the system parts for one honest_barrier: its plan, its digest and the objects to apply.
 import { createHmac } from "node:crypto";
-import { withoutKeys } from "../../../cluster/core/build.js";
-import type { PartToInstall } from "../../../cluster/core/install-parts.js";
-import { digest } from "../../../cluster/core/kube-proxy.js";
-import { onWorkers } from "../../../cluster/core/on-workers.js";
-import type { CoreInput } from "../../../cluster/core/parts.js";
-import { type KubeObject, prefix } from "../../../kube/object.js";
+import { type KubeObject, prefix } from "../../../clients/kube/object.js";
+import { withoutKeys } from "../../../cluster/components/build.js";
+import type { PartToInstall } from "../../../cluster/components/install-parts.js";
+import { digest } from "../../../cluster/components/kube-proxy.js";
+import { onWorkers } from "../../../cluster/components/on-workers.js";
+import type { CoreInput } from "../../../cluster/components/parts.js";
 import type { Context } from "../../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue } from "../../../terraform/framework/value.js";
 import type { PartChange, PartInput, PartPlan, SystemPart } from "./part.js";

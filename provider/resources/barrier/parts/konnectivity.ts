@@ -1,5 +1,5 @@
 // Konnectivity on the nodes of a hosted cluster. It has no objects: the agents' policy names the port, and each node runs a static pod.
-import { awaitTunnels } from "../../../cluster/konnectivity/tunnels.js";
+import { awaitTunnels } from "../../../cluster/components/konnectivity/tunnels.js";
 import type { SystemPart } from "./part.js";
 
 export const konnectivity: SystemPart = {

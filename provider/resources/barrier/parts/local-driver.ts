@@ -1,5 +1,5 @@
 // The local cloud's CSI driver as a system part. Its controller runs in the manager.
-import { localDriverObjects } from "../../../cluster/core/local-cloud.js";
+import { localDriverObjects } from "../../../cluster/components/local-cloud.js";
 import { programText } from "../../shared/programs.js";
 import { integrationOf } from "./cloud-integration.js";
 import type { SystemPart } from "./part.js";

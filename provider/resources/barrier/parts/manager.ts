@@ -1,8 +1,9 @@
 // The manager as a system part. It is installed if one of its features is on.
-import { awaitManager } from "../../../cluster/core/await-manager.js";
-import { localFeatures } from "../../../cluster/core/local-cloud.js";
-import { type ManagerFeature, managerObjects } from "../../../cluster/core/manager.js";
-import { managerName } from "../../../kube/manager.js";
+
+import { managerName } from "../../../clients/kube/manager.js";
+import { awaitManager } from "../../../cluster/components/await-manager.js";
+import { localFeatures } from "../../../cluster/components/local-cloud.js";
+import { type ManagerFeature, managerObjects } from "../../../cluster/components/manager.js";
 import type { ObjectValue } from "../../../terraform/framework/value.js";
 import { textMap } from "../../shared/decode.js";
 import { programText } from "../../shared/programs.js";

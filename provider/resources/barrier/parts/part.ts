@@ -1,8 +1,9 @@
 // A system part is an optional component that honest_barrier installs next to the core components: a pod network, a cloud controller, a
 // disk driver. Unlike an addon it can come before the nodes are Ready, and it still runs while the cluster is torn down.
-import type { PartHooks } from "../../../cluster/core/install-parts.js";
-import type { CoreInput } from "../../../cluster/core/parts.js";
-import type { KubeObject } from "../../../kube/object.js";
+
+import type { KubeObject } from "../../../clients/kube/object.js";
+import type { PartHooks } from "../../../cluster/components/install-parts.js";
+import type { CoreInput } from "../../../cluster/components/parts.js";
 import type { Diagnostic } from "../../../terraform/framework/diagnostic.js";
 import type { Context } from "../../../terraform/framework/resource.js";
 import type { Attribute } from "../../../terraform/framework/schema.js";

@@ -2,9 +2,9 @@
 import { type CatalogueRelease, findRelease, keptAddonVersion } from "../../../../constructs/spec/addon-catalogue.js";
 import { type ChartCni, isChartCni } from "../../../../constructs/spec/pod-networks.js";
 import { UserError } from "../../../base/user-error.js";
-import type { PodNetworkInput } from "../../../cluster/catalogue/pod-network-values.js";
-import type { Values } from "../../../helm/values.js";
-import type { KubeObject } from "../../../kube/object.js";
+import type { Values } from "../../../clients/helm/values.js";
+import type { KubeObject } from "../../../clients/kube/object.js";
+import type { PodNetworkInput } from "../../../cluster/addons/catalogue/pod-network-values.js";
 import { type Diagnostic, error } from "../../../terraform/framework/diagnostic.js";
 import type { Context } from "../../../terraform/framework/resource.js";
 import { hasUnknown, isUnknown, type ObjectValue, unknown, type Value } from "../../../terraform/framework/value.js";
@@ -29,9 +29,9 @@ function releaseOf(barrier: ObjectValue): CatalogueRelease {
 
 async function valuesOf(barrier: ObjectValue): Promise<Values> {
   const [{ parseValues }, { InvalidManifest }, { podNetworkValues }] = await Promise.all([
-    import("../../../helm/values.js"),
-    import("../../../kube/manifest.js"),
-    import("../../../cluster/catalogue/pod-network-values.js"),
+    import("../../../clients/helm/values.js"),
+    import("../../../clients/kube/manifest.js"),
+    import("../../../cluster/addons/catalogue/pod-network-values.js"),
   ]);
   const cluster: PodNetworkInput = {
     endpointName: String(barrier.endpoint_name),
@@ -48,7 +48,7 @@ async function valuesOf(barrier: ObjectValue): Promise<Values> {
 /** Once for each input, because Terraform plans again before it applies. */
 function render(barrier: ObjectValue, { once, signal, log }: Context): Promise<readonly KubeObject[]> {
   return once(`pod-network/${JSON.stringify(inputs.map((name) => barrier[name]))}`, async () => {
-    const { renderPodNetwork } = await import("../../../cluster/catalogue/pod-network.js");
+    const { renderPodNetwork } = await import("../../../cluster/addons/catalogue/pod-network.js");
     const { url, ca } = mirrorOf(barrier);
     const options = { signal, log: (line: string) => log("info", line), mirror: text(url) ?? undefined };
     return renderPodNetwork(releaseOf(barrier), await valuesOf(barrier), String(barrier.version), text(ca) ?? undefined, options);
@@ -129,5 +129,6 @@ export const podNetwork: SystemPart = {
     namespace: ({ barrier }) => releaseOf(barrier).namespace,
   },
   objects: ({ barrier, context }) => render(barrier, context),
-  beforeRemoval: async (client, options) => (await import("../../../cluster/catalogue/pod-network.js")).releaseCalico(client, options),
+  beforeRemoval: async (client, options) =>
+    (await import("../../../cluster/addons/catalogue/pod-network.js")).releaseCalico(client, options),
 };

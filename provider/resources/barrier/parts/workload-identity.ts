@@ -77,7 +77,7 @@ export const workloadIdentity: SystemPart = {
   async objects({ barrier, core }) {
     const given = barrier.workload_identity;
     if (!isObject(given) || issuersOf(barrier).signing === null || !hasPolicies(core.version)) return [];
-    const { injectionObjects } = await import("../../../cluster/core/workload-identity.js");
+    const { injectionObjects } = await import("../../../cluster/components/workload-identity.js");
     return injectionObjects({ audience: stsAudience, region: text(given.aws_region) });
   },
 };

@@ -1,7 +1,7 @@
 // What the tabs of a cluster show: its blocks, backups, access, history and HCL.
 import { Type } from "@sinclair/typebox";
-import type { Inventory } from "../../../managed/instance.js";
-import { parseCheckpoint } from "../../../managed/state/checkpoint.js";
+import type { Inventory } from "../../../composite/instance.js";
+import { parseCheckpoint } from "../../../composite/state/checkpoint.js";
 import { withoutSecrets } from "../../clusters/redact.js";
 import type { Scope } from "../../clusters/scope.js";
 import type { Service } from "../../clusters/service.js";

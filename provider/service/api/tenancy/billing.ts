@@ -1,6 +1,6 @@
 // Usage, invoices and the FOCUS export.
 import { Type } from "@sinclair/typebox";
-import { monthOf, type Period, parseMonth } from "../../../billing/period.js";
+import { monthOf, type Period, parseMonth } from "../../../fleet/billing/period.js";
 import { dailyUsage } from "../../billing/daily.js";
 import { findInvoice, focusExport, listInvoices, monthName } from "../../billing/invoices.js";
 import { Refusal } from "../../core/errors.js";

@@ -1,7 +1,7 @@
 // The operations on addons.
 import { supportedVersions } from "../../../../constructs/spec/version.js";
-import { parseValues } from "../../../helm/values.js";
-import { InvalidManifest } from "../../../kube/manifest.js";
+import { parseValues } from "../../../clients/helm/values.js";
+import { InvalidManifest } from "../../../clients/kube/manifest.js";
 import { type OfferedAddon, offeredAddons } from "../../clusters/catalogue.js";
 import { minorOf, versionOf } from "../../clusters/lifecycle.js";
 import { builtInAddons } from "../../core/configuration.js";

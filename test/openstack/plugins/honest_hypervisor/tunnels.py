@@ -11,7 +11,7 @@ from pathlib import Path
 
 from lab import place
 
-create_device = runpy.run_path(str(place.here.parent / "support/ip-in-ip.py"))["device"]
+create_device = runpy.run_path(str(place.here.parent / "support/clusters/ip-in-ip.py"))["device"]
 
 
 def kernel_has_tunnels() -> bool:

@@ -1,7 +1,7 @@
 // What the tests on the OpenStack with a data plane ask of the example's cluster.
 import { expect, vi } from "vitest";
-import { type KubeNode, type NodeSummary, summaryOf } from "../../demo-project.js";
-import { must } from "../../user-project.js";
+import { type KubeNode, type NodeSummary, summaryOf } from "../../clusters/demo-project.js";
+import { must } from "../../clusters/user-project.js";
 import { inventory } from "../inventory.js";
 import { type Cloud, mirrorName } from "./control.js";
 import type { Project } from "./project.js";

@@ -1,7 +1,7 @@
 // The OpenStack with a data plane (test/openstack/cloud.py), as tests in its network namespace see it.
 import { resolve } from "node:path";
-import { type Finished, run } from "../../demo-project.js";
-import { must } from "../../user-project.js";
+import { type Finished, run } from "../../clusters/demo-project.js";
+import { must } from "../../clusters/user-project.js";
 import { administrator, type Item, type OpenStack, signIn } from "../api.js";
 
 export const cloudScript = resolve(import.meta.dirname, "../../../openstack/cloud.py");

@@ -1,9 +1,9 @@
 // The two images in the cloud's Glance, as raw ext4 file systems: stock Debian, and Octavia's amphora. Neither has a Kubernetes program.
 import { mkdir, rm, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { cacheRoot, createAtomically, exists, hashOf } from "../../../../provider/mirror/cache.js";
-import { debianRootfs } from "../../../../provider/mirror/debian.js";
-import { runProgram } from "../../../../provider/mirror/program.js";
+import { cacheRoot, createAtomically, exists, hashOf } from "../../../../provider/clients/mirror/cache.js";
+import { debianRootfs } from "../../../../provider/clients/mirror/debian.js";
+import { runProgram } from "../../../../provider/clients/mirror/program.js";
 
 interface Recipe {
   readonly packages: readonly string[];

@@ -3,12 +3,12 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { expect } from "vitest";
 import { pullState } from "../../../../provider/cli/state.js";
+import type { KubeClient } from "../../../../provider/clients/kube/client.js";
 import { chooseCluster, clustersIn } from "../../../../provider/cluster/access/access.js";
 import { clientOf } from "../../../../provider/cluster/access/client.js";
-import type { KubeClient } from "../../../../provider/kube/client.js";
-import { type Finished, type RunOptions, run } from "../../demo-project.js";
-import { kubectlFolder } from "../../kubectl.js";
-import { must } from "../../user-project.js";
+import { type Finished, type RunOptions, run } from "../../clusters/demo-project.js";
+import { must } from "../../clusters/user-project.js";
+import { kubectlFolder } from "../../programs/kubectl.js";
 import { mirrorConfig, openStackProvider } from "../provider.js";
 import { account, type Cloud, gateway, mirrorUrl, resumed, zones } from "./control.js";
 

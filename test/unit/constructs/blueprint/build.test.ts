@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Blueprint } from "../../../../constructs/blueprint/blueprint.js";
-import { blueprintOf } from "../../../support/blueprint.js";
+import { blueprintOf } from "../../../support/fixtures/blueprint.js";
 
 const group = (size: number, over: object = {}) => ({ scaling_config: { desired_size: size }, ...over });
 const ids = (blueprint: Blueprint): readonly string[] => blueprint.blocks.map((block) => block.id);

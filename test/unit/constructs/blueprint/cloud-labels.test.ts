@@ -2,11 +2,11 @@ import { expect, it } from "vitest";
 import { ref } from "../../../../constructs/iaas/resource.js";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { parse } from "../../../../constructs/spec/parse.js";
-import { bootDocument } from "../../../../provider/cluster/boot/document.js";
+import { bootDocument } from "../../../../provider/cluster/lifecycle/boot/document.js";
 import { sampleLate } from "../../../../provider/resources/boot/sample.js";
 import { validateBoot } from "../../../../provider/resources/boot/validate.js";
-import { integrationOn } from "../../../support/cloud-integration.js";
-import { clusterOn, inputOf } from "../../../support/cloud-specs.js";
+import { integrationOn } from "../../../support/fixtures/cloud-integration.js";
+import { clusterOn, inputOf } from "../../../support/fixtures/cloud-specs.js";
 
 const integrated = (cloud: CloudName, more: object = {}) =>
   clusterOn(cloud, { more: { cloud_integration: integrationOn(cloud), ...more } });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { firewall } from "../../../../constructs/blueprint/firewall.js";
-import { specOf } from "../../../support/blueprint.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 it("says why each port is open", () => {
   for (const row of firewall(specOf(), "network")) expect(row.reason.length, row.id).toBeGreaterThan(15);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { canonicalJson, revisionOf } from "../../../../constructs/blueprint/machine-spec.js";
-import { blueprintOf } from "../../../support/blueprint.js";
+import { blueprintOf } from "../../../support/fixtures/blueprint.js";
 
 const worker = () => {
   const [member] = blueprintOf({ node_groups: { web: { scaling_config: { desired_size: 1 } } } }).groups[0]?.workers ?? [];

@@ -3,7 +3,7 @@ import { letters } from "../../../../constructs/blueprint/names.js";
 import { controlPlaneAddress, endpointAddress } from "../../../../constructs/blueprint/network.js";
 import { addressAt, parseCidr } from "../../../../constructs/spec/cidr.js";
 import { fixedUpTo } from "../../../../constructs/spec/rules/networks.js";
-import { specOf } from "../../../support/blueprint.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 describe("fixed addresses", () => {
   it.each([

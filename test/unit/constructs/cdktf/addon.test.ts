@@ -1,6 +1,6 @@
 import { TerraformOutput, TerraformVariable } from "cdktf";
 import { expect, it } from "vitest";
-import { fullSynth, type Program } from "../../../support/full-synth.js";
+import { fullSynth, type Program } from "../../../support/fixtures/full-synth.js";
 
 const program = (iaas: object): Program => ({ props: { version: "1.36.3", iaas }, groups: { web: { scalingConfig: { desiredSize: 1 } } } });
 const chart = { repository: "https://charts.example.com", name: "app", version: "1.0.0", username: "me", password: "canary" };

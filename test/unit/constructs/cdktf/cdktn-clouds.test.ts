@@ -9,7 +9,7 @@ async function render(framework: "cdktf" | "cdktn"): Promise<Rendered> {
   vi.resetModules();
   if (framework === "cdktn") vi.doMock("cdktf", () => import("cdktn"));
   else vi.doUnmock("cdktf");
-  const { ec2Stack } = await import("../../../support/ec2-cluster.js");
+  const { ec2Stack } = await import("../../../support/fixtures/ec2-cluster.js");
   const { TerraformStack } = await import("cdktf");
   expect(TerraformStack === ((await import("cdktn")).TerraformStack as unknown)).toBe(framework === "cdktn");
   return new Map(

@@ -3,8 +3,8 @@ import { expect, it, vi } from "vitest";
 
 vi.mock("cdktf", () => import("cdktn"));
 
-const { large, synth } = await import("../../../support/synth.js");
-const { graphOf } = await import("../../../support/stack-graph.js");
+const { large, synth } = await import("../../../support/fixtures/synth.js");
+const { graphOf } = await import("../../../support/checks/stack-graph.js");
 
 it("gives the same addresses and edges under cdktn", async () => {
   const { TerraformStack } = await import("cdktf");

@@ -2,8 +2,8 @@ import { App, TerraformOutput, TerraformResource, TerraformStack, TerraformVaria
 import { Construct } from "constructs";
 import { describe, expect, it } from "vitest";
 import { Cluster, type ClusterProps, HonestProvider, SpecError } from "../../../../constructs/index.js";
-import { graphOf, type StackJson } from "../../../support/stack-graph.js";
-import { large, synth } from "../../../support/synth.js";
+import { graphOf, type StackJson } from "../../../support/checks/stack-graph.js";
+import { large, synth } from "../../../support/fixtures/synth.js";
 
 const stack = () => new TerraformStack(Testing.app(), "demo");
 const least = { version: "1.36.3", iaas: { local: {} } } as const;

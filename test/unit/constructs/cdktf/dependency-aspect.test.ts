@@ -3,8 +3,8 @@ import { Construct } from "constructs";
 import { describe, expect, it } from "vitest";
 import { Element, ProviderElement } from "../../../../constructs/cdktf/element.js";
 import { Cluster, DependencyAspect } from "../../../../constructs/index.js";
-import { nullProviderConfig } from "../../../support/null-config.js";
-import { graphOf, type StackJson } from "../../../support/stack-graph.js";
+import { graphOf, type StackJson } from "../../../support/checks/stack-graph.js";
+import { nullProviderConfig } from "../../../support/fixtures/null-config.js";
 
 const stack = () => {
   const of = new TerraformStack(Testing.app(), "s");

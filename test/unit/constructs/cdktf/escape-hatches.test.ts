@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { build } from "../../../../constructs/blueprint/build.js";
 import { Cluster } from "../../../../constructs/index.js";
 import { parse } from "../../../../constructs/spec/parse.js";
-import { specOf } from "../../../support/blueprint.js";
-import type { StackJson } from "../../../support/stack-graph.js";
+import type { StackJson } from "../../../support/checks/stack-graph.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 const made = () => {
   const stack = new TerraformStack(Testing.app(), "demo");

@@ -1,7 +1,7 @@
 // The graph rules, over the synthesized JSON of each cloud: what a wrong edge would do is told beside each.
 import { describe, expect, it } from "vitest";
-import { type Graph, graphOf, type ResourceJson } from "../../../support/stack-graph.js";
-import { type Cloud, large, synth } from "../../../support/synth.js";
+import { type Graph, graphOf, type ResourceJson } from "../../../support/checks/stack-graph.js";
+import { type Cloud, large, synth } from "../../../support/fixtures/synth.js";
 
 /** Kind of a block or of one of the honest_* resources: "machine", "barrier". */
 const kind = (address: string, resource: ResourceJson): string =>

@@ -4,8 +4,8 @@ import { NullProvider } from "@cdktf/provider-null/lib/provider/index.js";
 import { Resource } from "@cdktf/provider-null/lib/resource/index.js";
 import { TerraformStack, Testing } from "cdktf";
 import { expect, it } from "vitest";
-import type { StackJson } from "../../../support/stack-graph.js";
-import { large } from "../../../support/synth.js";
+import type { StackJson } from "../../../support/checks/stack-graph.js";
+import { large } from "../../../support/fixtures/synth.js";
 
 interface Written {
   readonly triggers: Record<string, string>;

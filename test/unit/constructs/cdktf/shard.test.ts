@@ -3,7 +3,7 @@ import { Fn, TerraformOutput, TerraformStack, Testing, Token } from "cdktf";
 import { describe, expect, it } from "vitest";
 import { Cluster, type ClusterProps, Shard } from "../../../../constructs/index.js";
 import { toCamel } from "../../../../constructs/spec/casing.js";
-import { inputOf } from "../../../support/cloud-specs.js";
+import { inputOf } from "../../../support/fixtures/cloud-specs.js";
 
 interface Stack {
   readonly resource: Readonly<Record<string, Readonly<Record<string, { readonly access?: { readonly endpoint: string } }>>>>;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { synth } from "../../../support/synth.js";
+import { synth } from "../../../support/fixtures/synth.js";
 
 it("synthesizes the same JSON from the ordinary spellings, all of which the types accept", () => {
   const canonical = synth(

@@ -2,7 +2,7 @@ import { TerraformStack, Testing } from "cdktf";
 import { expect, it } from "vitest";
 import { asStored } from "../../../../constructs/cdktf/stored-text.js";
 import { HonestProvider } from "../../../../constructs/index.js";
-import { synth } from "../../../support/synth.js";
+import { synth } from "../../../support/fixtures/synth.js";
 
 it("changes text as Terraform will, and warns without quoting it", () => {
   const { value, warnings } = asStored({ tags: { "e\u0301": "\ufeffa" }, secrets: ["hidden\ud83d"] });

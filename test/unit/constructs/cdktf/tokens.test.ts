@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { Cluster, type ClusterProps, SpecError } from "../../../../constructs/index.js";
 import { toCamel } from "../../../../constructs/spec/casing.js";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
-import { inputOf } from "../../../support/cloud-specs.js";
+import { inputOf } from "../../../support/fixtures/cloud-specs.js";
 
 type Json = Readonly<Record<string, unknown>>;
 type Props = (v: TerraformVariable) => object;

@@ -5,8 +5,8 @@ import { mapCluster } from "../../../../constructs/iaas/map.js";
 import { mappingOf } from "../../../../constructs/iaas/registry.js";
 import { refsIn } from "../../../../constructs/iaas/resource.js";
 import { parse } from "../../../../constructs/spec/parse.js";
-import { createPki } from "../../../../provider/pki/create.js";
-import { specOf } from "../../../support/blueprint.js";
+import { createPki } from "../../../../provider/clients/pki/create.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 const { ca } = createPki("management", 24);
 const access = { endpoint: "https://10.20.0.11:6443", ca_bundle: ca.cert, client_ca_cert: ca.cert, client_ca_key: ca.key };

@@ -8,9 +8,9 @@ import { mappings } from "../../../../constructs/iaas/registry.js";
 import type { ClusterSpec } from "../../../../constructs/spec/gen/spec.js";
 import { parse } from "../../../../constructs/spec/parse.js";
 import type { Problem } from "../../../../constructs/spec/problem.js";
-import { deliveredStage, overBudget, renderUserData } from "../../../../provider/cluster/boot/user-data.js";
+import { deliveredStage, overBudget, renderUserData } from "../../../../provider/cluster/lifecycle/boot/user-data.js";
 import { sampleLate } from "../../../../provider/resources/boot/sample.js";
-import { clouds, clusterOn, inputOf, type Skips, theirs, type Want } from "../../../support/cloud-specs.js";
+import { clouds, clusterOn, inputOf, type Skips, theirs, type Want } from "../../../support/fixtures/cloud-specs.js";
 
 type Json = Readonly<Record<string, unknown>>;
 type Cloud = (typeof clouds)[number];

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { unhonoured } from "../../../../constructs/iaas/capabilities.js";
 import { mappingOf } from "../../../../constructs/iaas/registry.js";
 import { wordProblem } from "../../../../constructs/spec/problem.js";
-import { specOf } from "../../../support/blueprint.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 const group = (over: object) => ({ node_groups: { web: { scaling_config: { desired_size: 1 }, ...over } } });
 const problems = (over: object, cloud = "local"): readonly string[] => {

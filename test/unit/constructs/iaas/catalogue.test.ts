@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { firewallRows } from "../../../../constructs/blueprint/firewall.js";
 import { catalogueImages } from "../../../../constructs/iaas/catalogue.js";
-import { evaluateCluster, evaluateGroup, evaluateWhole } from "../../../../provider/managed/evaluate.js";
+import { evaluateCluster, evaluateGroup, evaluateWhole } from "../../../../provider/composite/evaluate.js";
 import { checkResolved } from "../../../../provider/resources/spec/check.js";
-import { blueprintOf, specOf } from "../../../support/blueprint.js";
+import { blueprintOf, specOf } from "../../../support/fixtures/blueprint.js";
 
 const group = (more: object) => ({ node_groups: { ml: { scaling_config: { desired_size: 1 }, ...more } } });
 const workerOf = (more: object) => blueprintOf(group(more)).groups[0]?.workers[0];

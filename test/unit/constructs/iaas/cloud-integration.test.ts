@@ -7,8 +7,8 @@ import { openstackAccessRules, openstackControllerAccessRules } from "../../../.
 import { controllerClouds } from "../../../../constructs/spec/cloud-images.js";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { parse } from "../../../../constructs/spec/parse.js";
-import { integrationOn } from "../../../support/cloud-integration.js";
-import { clusterOn, inputOf } from "../../../support/cloud-specs.js";
+import { integrationOn } from "../../../support/fixtures/cloud-integration.js";
+import { clusterOn, inputOf } from "../../../support/fixtures/cloud-specs.js";
 
 const problemsOf = (cloud: CloudName, more: object) => parse(inputOf(cloud, { more })).problems ?? [];
 const located = (cloud: CloudName, more: object) => problemsOf(cloud, more).map(({ code, path }) => `${code} ${path.slice(1).join(".")}`);

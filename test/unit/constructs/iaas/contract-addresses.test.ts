@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { type Arg, refsIn, type VendorResource } from "../../../../constructs/iaas/resource.js";
 import { contains, parseCidr } from "../../../../constructs/spec/cidr.js";
-import { cases, clusterOn } from "../../../support/cloud-specs.js";
+import { cases, clusterOn } from "../../../support/fixtures/cloud-specs.js";
 
 const addressesIn = (value: Arg): readonly string[] => {
   if (typeof value === "string") return /^(\d+\.\d+\.\d+\.\d+)(:\d+)?$/.exec(value)?.slice(1, 2) ?? [];

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { unhonoured } from "../../../../constructs/iaas/capabilities.js";
 import { refsIn } from "../../../../constructs/iaas/resource.js";
-import { cases, clouds, clusterOn, type Skips, theirs, type Want } from "../../../support/cloud-specs.js";
+import { cases, clouds, clusterOn, type Skips, theirs, type Want } from "../../../support/fixtures/cloud-specs.js";
 
 describe.each(cases)("the graph of a cluster on $title", ({ cloud, want }) => {
   const { resources, blueprint } = clusterOn(cloud, want);

@@ -2,7 +2,16 @@
 import { describe, expect, it } from "vitest";
 import { unhonoured } from "../../../../constructs/iaas/capabilities.js";
 import { type Arg, type Args, isText, refsIn, type VendorResource } from "../../../../constructs/iaas/resource.js";
-import { clouds, clusterOn, publicControlPlanes, type Skips, theirs, unless, type Want, worldOf } from "../../../support/cloud-specs.js";
+import {
+  clouds,
+  clusterOn,
+  publicControlPlanes,
+  type Skips,
+  theirs,
+  unless,
+  type Want,
+  worldOf,
+} from "../../../support/fixtures/cloud-specs.js";
 
 /** Clouds without what a test is about. */
 const noRules: Skips = { local: "the Docker network is closed to everything outside, and there are no rules" };

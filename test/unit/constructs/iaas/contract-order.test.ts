@@ -1,7 +1,7 @@
 // In which order the machines of a group are replaced, on every cloud: the group's update_config says it, and it says nothing else.
 import { describe, expect, it } from "vitest";
 import { refsIn } from "../../../../constructs/iaas/resource.js";
-import { clouds, clusterOn, inputOf } from "../../../support/cloud-specs.js";
+import { clouds, clusterOn, inputOf } from "../../../support/fixtures/cloud-specs.js";
 
 describe.each(clouds)("a group on %s", (cloud) => {
   const { web } = (inputOf(cloud) as unknown as { readonly node_groups: { readonly web: object } }).node_groups;

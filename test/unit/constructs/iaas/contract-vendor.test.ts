@@ -1,11 +1,11 @@
 // Arguments against the vendors' own schemas (test/support/schemas, names and types only), user-data against their limits.
 import { describe, expect, it } from "vitest";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
-import { encodeUserData } from "../../../../provider/cluster/boot/encode.js";
-import { deliveredStage, renderUserData } from "../../../../provider/cluster/boot/user-data.js";
+import { encodeUserData } from "../../../../provider/cluster/lifecycle/boot/encode.js";
+import { deliveredStage, renderUserData } from "../../../../provider/cluster/lifecycle/boot/user-data.js";
 import { sampleLate } from "../../../../provider/resources/boot/sample.js";
-import { argumentProblems, cloudSchema, type CloudName as Vendor } from "../../../support/cloud-schema.js";
-import { clouds, clusterOn, publicControlPlanes, type Skips } from "../../../support/cloud-specs.js";
+import { argumentProblems, cloudSchema, type CloudName as Vendor } from "../../../support/fixtures/cloud-schema.js";
+import { clouds, clusterOn, publicControlPlanes, type Skips } from "../../../support/fixtures/cloud-specs.js";
 
 const noSchema: Skips = {
   local: "its resources are the kit's own, whose schema is tested with the provider",

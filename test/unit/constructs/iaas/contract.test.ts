@@ -1,5 +1,5 @@
 // The contract of a cloud, held by every mapping of the registry: blocks, names, machines, what is open, what is secret.
-// A new cloud is in all of it by its line in the registry and its line in test/support/cloud-specs.ts.
+// A new cloud is in all of it by its line in the registry and its line in test/support/fixtures/cloud-specs.ts.
 import { describe, expect, it } from "vitest";
 import type { BlockKind } from "../../../../constructs/blueprint/block.js";
 import { build } from "../../../../constructs/blueprint/build.js";
@@ -10,8 +10,8 @@ import { mappingOf } from "../../../../constructs/iaas/registry.js";
 import { type Arg, type Args, isRef, isText, refsIn, type VendorResource } from "../../../../constructs/iaas/resource.js";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { clusterSchema, memberOf, type SchemaNode } from "../../../../constructs/spec/schema.js";
-import { specOf } from "../../../support/blueprint.js";
-import { cases, clouds, clusterOn, inputOf } from "../../../support/cloud-specs.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
+import { cases, clouds, clusterOn, inputOf } from "../../../support/fixtures/cloud-specs.js";
 
 const noMachines = "no cloud: its machines are null_resources and the kit's own resources too";
 

@@ -4,8 +4,8 @@ import { estimateCost, estimateNodeGroupCost } from "../../../../constructs/iaas
 import { Cluster, type ClusterProps } from "../../../../constructs/index.js";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { parse } from "../../../../constructs/spec/parse.js";
-import { specOf } from "../../../support/blueprint.js";
-import { clusterOn, inputOf, type Want } from "../../../support/cloud-specs.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
+import { clusterOn, inputOf, type Want } from "../../../support/fixtures/cloud-specs.js";
 import { poolInput } from "../../../support/machines/pool.js";
 
 const costOn = (cloud: CloudName, pricing: object, want: Want = {}) =>

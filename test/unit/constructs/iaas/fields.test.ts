@@ -7,7 +7,7 @@ import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { parse } from "../../../../constructs/spec/parse.js";
 import type { Problem } from "../../../../constructs/spec/problem.js";
 import { clusterSchema, follow, isMap, memberOf, type SchemaNode } from "../../../../constructs/spec/schema.js";
-import { clouds, inputOf, theirs } from "../../../support/cloud-specs.js";
+import { clouds, inputOf, theirs } from "../../../support/fixtures/cloud-specs.js";
 
 /** Fields that no cloud has a say in: they are about the cluster, its nodes and the kit. By their first parts. */
 const everywhere: readonly string[] = [

@@ -7,7 +7,7 @@ import type { MachineSpec } from "../../../../constructs/blueprint/machine-spec.
 import { expandRoster } from "../../../../constructs/blueprint/roster.js";
 import { mapCluster } from "../../../../constructs/iaas/map.js";
 import { mappingOf } from "../../../../constructs/iaas/registry.js";
-import { specOf } from "../../../support/blueprint.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 const golden = JSON.parse(readFileSync(new URL("golden/local.json", import.meta.url), "utf8")) as {
   readonly resources: readonly unknown[];

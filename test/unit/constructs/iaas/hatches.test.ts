@@ -4,10 +4,10 @@ import { TerraformStack, Testing } from "cdktf";
 import { describe, expect, it } from "vitest";
 import { Cluster, type ClusterProps } from "../../../../constructs/index.js";
 import { clusterSchema } from "../../../../constructs/spec/schema.js";
-import { cloudSchema, type CloudName as Vendor } from "../../../support/cloud-schema.js";
-import { clouds, clusterOn, inputOf, type Skips, type Want } from "../../../support/cloud-specs.js";
-import { inCamelCase } from "../../../support/ec2-cluster.js";
-import type { StackJson } from "../../../support/stack-graph.js";
+import type { StackJson } from "../../../support/checks/stack-graph.js";
+import { cloudSchema, type CloudName as Vendor } from "../../../support/fixtures/cloud-schema.js";
+import { clouds, clusterOn, inputOf, type Skips, type Want } from "../../../support/fixtures/cloud-specs.js";
+import { inCamelCase } from "../../../support/fixtures/ec2-cluster.js";
 
 function made(cloud: (typeof clouds)[number], want: Want) {
   const stack = new TerraformStack(Testing.app(), "demo");

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { build } from "../../../../constructs/blueprint/build.js";
-import { local } from "../../../../constructs/iaas/local.js";
+import { local } from "../../../../constructs/iaas/local/index.js";
 import { mapCluster } from "../../../../constructs/iaas/map.js";
 import type { Args } from "../../../../constructs/iaas/resource.js";
-import { specOf } from "../../../support/blueprint.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 const args = (name: string, over: object = {}): Args => {
   const spec = specOf({

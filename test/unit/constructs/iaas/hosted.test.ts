@@ -7,12 +7,12 @@ import { mappingOf } from "../../../../constructs/iaas/registry.js";
 import { ref, refsIn, type VendorResource } from "../../../../constructs/iaas/resource.js";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { parse } from "../../../../constructs/spec/parse.js";
-import { forGroups } from "../../../../provider/managed/evaluate.js";
-import { inOrder } from "../../../../provider/managed/graph.js";
-import { constructsProgram, managedConfiguration } from "../../../../provider/managed/handover/configuration.js";
-import type { Json } from "../../../../provider/managed/input.js";
-import { specOf } from "../../../support/blueprint.js";
-import { inputOf } from "../../../support/cloud-specs.js";
+import { forGroups } from "../../../../provider/composite/evaluate.js";
+import { inOrder } from "../../../../provider/composite/graph.js";
+import { constructsProgram, managedConfiguration } from "../../../../provider/composite/handover/configuration.js";
+import type { Json } from "../../../../provider/composite/input.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
+import { inputOf } from "../../../support/fixtures/cloud-specs.js";
 import { hostedInput, shardOn } from "../../../support/hosted/specs.js";
 
 const slot = "hosted/one/slot";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { betterKnown, unhonoured } from "../../../../constructs/iaas/capabilities.js";
 import { valueAt } from "../../../../constructs/spec/deferred.js";
-import { specOf } from "../../../support/blueprint.js";
-import { clusterOn, inputOf, type Want } from "../../../support/cloud-specs.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
+import { clusterOn, inputOf, type Want } from "../../../support/fixtures/cloud-specs.js";
 
 const manifest = (name: string, want: Want = {}): unknown => clusterOn("kubevirt", want).byName.get(name)?.args.manifest;
 const settings = (kubevirt: object): Want => ({ more: { iaas: { kubevirt: { namespace: "team-a", ...kubevirt } } } });

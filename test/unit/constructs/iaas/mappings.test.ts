@@ -1,11 +1,11 @@
 // One suite for every mapping: what any cloud has to do with a blueprint.
 import { describe, expect, it } from "vitest";
 import { build } from "../../../../constructs/blueprint/build.js";
-import { local } from "../../../../constructs/iaas/local.js";
+import { local } from "../../../../constructs/iaas/local/index.js";
 import { mapCluster } from "../../../../constructs/iaas/map.js";
 import { mappingOf } from "../../../../constructs/iaas/registry.js";
 import { refsIn, type VendorResource } from "../../../../constructs/iaas/resource.js";
-import { specOf } from "../../../support/blueprint.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 const everything = {
   control_plane: { replicas: 3, zones: ["a", "b"] },

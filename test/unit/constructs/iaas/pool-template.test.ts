@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { unhonoured } from "../../../../constructs/iaas/capabilities.js";
 import { type Arg, isRef, isText, refsIn } from "../../../../constructs/iaas/resource.js";
-import { elasticTag } from "../../../../provider/clouds/machines/ec2-launch.js";
-import { specOf } from "../../../support/blueprint.js";
-import { theirs } from "../../../support/cloud-specs.js";
+import { elasticTag } from "../../../../provider/clouds/aws/ec2-launch.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
+import { theirs } from "../../../support/fixtures/cloud-specs.js";
 import { type PoolCloud, poolClouds, poolInput, poolOn } from "../../../support/machines/pool.js";
 
 /** The arguments of a worker that a client reproduces. A new one must reach elastic machines too, and then be added here. */

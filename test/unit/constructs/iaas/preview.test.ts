@@ -7,7 +7,7 @@ import { honestBarrier } from "../../../../provider/resources/barrier/resource.j
 import { honestBoot } from "../../../../provider/resources/boot/resource.js";
 import { honestNode } from "../../../../provider/resources/node/resource.js";
 import { honestPki } from "../../../../provider/resources/pki/resource.js";
-import { specOf } from "../../../support/blueprint.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 const spec = specOf({
   iaas: { preview: {} },

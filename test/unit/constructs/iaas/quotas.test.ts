@@ -5,9 +5,9 @@ import { mappingOf } from "../../../../constructs/iaas/registry.js";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { wordProblem } from "../../../../constructs/spec/problem.js";
 import { markOf } from "../../../../constructs/spec/reference.js";
-import { specOf } from "../../../support/blueprint.js";
-import { clusterOn, inputOf, type Want } from "../../../support/cloud-specs.js";
-import { withValue } from "../../../support/eks-arguments.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
+import { clusterOn, inputOf, type Want } from "../../../support/fixtures/cloud-specs.js";
+import { withValue } from "../../../support/fixtures/eks-arguments.js";
 
 type Changes = Readonly<Record<string, unknown>>;
 

@@ -1,7 +1,7 @@
 // The spec's tags reach everything that its vendor can tag: said by the vendors' schemas, not by a list of ours.
 import { describe, expect, it } from "vitest";
-import { type CloudName, cloudSchema } from "../../../support/cloud-schema.js";
-import { clusterOn } from "../../../support/cloud-specs.js";
+import { type CloudName, cloudSchema } from "../../../support/fixtures/cloud-schema.js";
+import { clusterOn } from "../../../support/fixtures/cloud-specs.js";
 
 /** What holds tags, in the words of each vendor. */
 const holders = ["tags", "labels", "metadata"] as const;

@@ -7,10 +7,10 @@ import { mappingOf } from "../../../../constructs/iaas/registry.js";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import type { ClusterSpec } from "../../../../constructs/spec/gen/spec.js";
 import type { Problem } from "../../../../constructs/spec/problem.js";
-import { createPki } from "../../../../provider/pki/create.js";
-import { specOf } from "../../../support/blueprint.js";
-import { clouds, inputOf, publicControlPlanes, type Want } from "../../../support/cloud-specs.js";
-import { withValue } from "../../../support/eks-arguments.js";
+import { createPki } from "../../../../provider/clients/pki/create.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
+import { clouds, inputOf, publicControlPlanes, type Want } from "../../../support/fixtures/cloud-specs.js";
+import { withValue } from "../../../support/fixtures/eks-arguments.js";
 
 const ca = createPki("mirror", 24_000).ca.cert;
 const bucket = { bucket: "bucket", access_key_id: "id", secret_access_key: "secret" };

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { catalogueNames, findRelease, keptAddonVersion, resolveAddon } from "../../../../constructs/spec/addon-catalogue.js";
 import { supportedVersions } from "../../../../constructs/spec/version.js";
-import { componentRecipe } from "../../../../provider/mirror/component-recipes.js";
+import { componentRecipe } from "../../../../provider/clients/mirror/component-recipes.js";
 
 it.each(supportedVersions)("has a default of every entry for Kubernetes %s", (kubernetes) => {
   expect(catalogueNames.filter((name) => !findRelease(name, undefined, kubernetes).ok)).toEqual([]);

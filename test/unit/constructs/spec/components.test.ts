@@ -4,9 +4,9 @@ import { bootGeneration } from "../../../../constructs/spec/boot-generation.js";
 import { parse } from "../../../../constructs/spec/parse.js";
 import { clusterSchema } from "../../../../constructs/spec/schema.js";
 import { warnings } from "../../../../constructs/spec/warnings.js";
-import { programsOf } from "../../../../provider/cluster/boot/programs.js";
-import { componentsOf } from "../../../../provider/mirror/versions.js";
-import { clusterOn, inputOf } from "../../../support/cloud-specs.js";
+import { componentsOf } from "../../../../provider/clients/mirror/versions.js";
+import { programsOf } from "../../../../provider/cluster/lifecycle/boot/programs.js";
+import { clusterOn, inputOf } from "../../../support/fixtures/cloud-specs.js";
 
 function machines(more: object) {
   const { blueprint, byName } = clusterOn("aws", { more });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { parse } from "../../../../constructs/spec/parse.js";
 import { wordProblem } from "../../../../constructs/spec/problem.js";
 import { warnings } from "../../../../constructs/spec/warnings.js";
-import { createAuthorities } from "../../../../provider/pki/create.js";
+import { createAuthorities } from "../../../../provider/clients/pki/create.js";
 
 const { cert, key } = createAuthorities("demo", 24, 0).ca;
 const parsed = (over: object) => parse({ name: "demo", version: "1.36.3", iaas: { local: {} }, ...over });

@@ -7,7 +7,7 @@ import { fieldNames } from "../../../../constructs/spec/field-names.js";
 import { parse } from "../../../../constructs/spec/parse.js";
 import { type Problem, wordProblem } from "../../../../constructs/spec/problem.js";
 import { clusterSchema } from "../../../../constructs/spec/schema.js";
-import { inGroupResource } from "../../../../provider/managed/group-problem.js";
+import { inGroupResource } from "../../../../provider/composite/group-problem.js";
 
 const hint = (fix: string, more: Partial<Problem> = {}): Problem => ({ code: "x", path: [], message: "m", fix, ...more });
 

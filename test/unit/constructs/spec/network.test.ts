@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { parse } from "../../../../constructs/spec/parse.js";
 import { warnings } from "../../../../constructs/spec/warnings.js";
-import { specOf } from "../../../support/blueprint.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 const subnets = { a: { cidr: "10.98.0.0/20" }, b: { cidr: "10.98.16.0/20" } };
 const rule = { to: "worker", protocol: "tcp", from_port: 80, cidr: "203.0.113.0/24", reason: "proxy" };

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { betterKnown } from "../../../../constructs/iaas/capabilities.js";
-import { local } from "../../../../constructs/iaas/local.js";
+import { local } from "../../../../constructs/iaas/local/index.js";
 import { wordProblem } from "../../../../constructs/spec/problem.js";
-import { specOf } from "../../../support/blueprint.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
 
 const s3 = { endpoint: "https://s3.example.com", bucket: "backups", access_key_id: "id", secret_access_key: "key" };
 const warningsOf = (target: object) =>

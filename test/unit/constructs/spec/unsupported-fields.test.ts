@@ -3,11 +3,11 @@ import { build } from "../../../../constructs/blueprint/build.js";
 import { fromCamel, toCamel } from "../../../../constructs/spec/casing.js";
 import { parse } from "../../../../constructs/spec/parse.js";
 import { unsupportedField, unsupportedFields } from "../../../../constructs/spec/unsupported-fields.js";
-import { clusterInputs, nodeGroupInputs } from "../../../../provider/managed/attributes.js";
+import { clusterInputs, nodeGroupInputs } from "../../../../provider/composite/attributes.js";
 import type { Attribute } from "../../../../provider/terraform/framework/schema.js";
-import { specOf } from "../../../support/blueprint.js";
-import { inputOf } from "../../../support/cloud-specs.js";
-import { eksCluster, eksNodeGroup, withValue } from "../../../support/eks-arguments.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
+import { inputOf } from "../../../support/fixtures/cloud-specs.js";
+import { eksCluster, eksNodeGroup, withValue } from "../../../support/fixtures/eks-arguments.js";
 
 const base = inputOf("aws");
 const camel = (path: string): string => path.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());

@@ -3,7 +3,7 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { withLock } from "../../../../provider/base/lock.js";
-import { never, put, scratch } from "../mirror/fixture.js";
+import { never, put, scratch } from "../clients/mirror/fixture.js";
 
 const quiet = (): void => {};
 

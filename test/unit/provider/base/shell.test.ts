@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { expect, it } from "vitest";
 import { shellWord } from "../../../../provider/base/shell.js";
-import { awkwardTexts } from "../../../support/awkward-text.js";
-import { openWorld } from "../../../support/open-world.js";
+import { awkwardTexts } from "../../../support/fixtures/awkward-text.js";
+import { openWorld } from "../../../support/harness/open-world.js";
 
 // a real sh reads the words
 openWorld("processes");

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { componentsFrom } from "../../../../provider/cli/component-flags.js";
-import { componentsOf, defaultVersion } from "../../../../provider/mirror/versions.js";
+import { componentsOf, defaultVersion } from "../../../../provider/clients/mirror/versions.js";
 
 it("gives the default version's pins without flags", () => expect(componentsFrom({})).toEqual([componentsOf(defaultVersion)]));
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { FlagValues } from "../../../../provider/cli/command.js";
 import { doctor } from "../../../../provider/cli/doctor.js";
-import { openWorld } from "../../../support/open-world.js";
+import { openWorld } from "../../../support/harness/open-world.js";
 
 // It calls Terraform and Docker; neither is available here.
 openWorld("processes", "sockets");

@@ -7,9 +7,9 @@ import { describe, expect, it, vi } from "vitest";
 import type { Io } from "../../../../provider/cli/command.js";
 import { commands } from "../../../../provider/cli/commands.js";
 import { main } from "../../../../provider/cli/main.js";
-import { buildMirror } from "../../../../provider/mirror/build.js";
-import { openWorld } from "../../../support/open-world.js";
-import { atEnd, never, put, scratch, upstream, version } from "../mirror/fixture.js";
+import { buildMirror } from "../../../../provider/clients/mirror/build.js";
+import { openWorld } from "../../../support/harness/open-world.js";
+import { atEnd, never, put, scratch, upstream, version } from "../clients/mirror/fixture.js";
 
 // mirrors are servers
 openWorld("sockets");

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import type { Io } from "../../../../provider/cli/command.js";
 import { main } from "../../../../provider/cli/main.js";
 import { targetFrom } from "../../../../provider/cli/snapshot/target-flags.js";
-import { createAuthorities } from "../../../../provider/pki/create.js";
+import { createAuthorities } from "../../../../provider/clients/pki/create.js";
 
 const cwd = mkdtempSync(join(tmpdir(), "honest-text-"));
 afterAll(() => rmSync(cwd, { recursive: true }));

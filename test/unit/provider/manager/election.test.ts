@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import type { KubeClient } from "../../../../provider/kube/client.js";
-import { managerReport } from "../../../../provider/kube/manager.js";
-import type { KubeObject } from "../../../../provider/kube/object.js";
-import { failed, ok } from "../../../../provider/kube/outcome.js";
+import type { KubeClient } from "../../../../provider/clients/kube/client.js";
+import { managerReport } from "../../../../provider/clients/kube/manager.js";
+import type { KubeObject } from "../../../../provider/clients/kube/object.js";
+import { failed, ok } from "../../../../provider/clients/kube/outcome.js";
 import { runElection } from "../../../../provider/manager/election.js";
-import { testClock } from "../../../support/clock.js";
+import { testClock } from "../../../support/harness/clock.js";
 
 interface World {
   lease: KubeObject | undefined;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { runController } from "../../../../provider/manager/loop.js";
-import { testClock } from "../../../support/clock.js";
+import { testClock } from "../../../support/harness/clock.js";
 
 /** Runs the passes in order. Returns when each began, and what was reported. */
 async function run(passes: readonly ((changed: () => void) => readonly string[])[]) {

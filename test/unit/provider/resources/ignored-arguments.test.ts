@@ -7,8 +7,8 @@ import { ignoredArguments } from "../../../../provider/resources/shared/ignored-
 import { parentArguments } from "../../../../provider/terraform/configuration/command-line.js";
 import type { Diagnostic } from "../../../../provider/terraform/framework/diagnostic.js";
 import { type ObjectValue, unknown } from "../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../support/context.js";
-import { indirectKeys, unusualSyntax } from "../../../support/hcl-samples.js";
+import { testContext } from "../../../support/fixtures/context.js";
+import { indirectKeys, unusualSyntax } from "../../../support/fixtures/hcl-samples.js";
 
 vi.mock("../../../../provider/terraform/configuration/command-line.js", { spy: true });
 

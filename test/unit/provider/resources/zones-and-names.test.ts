@@ -2,15 +2,15 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { ClusterSpec } from "../../../../constructs/spec/gen/spec.js";
 import { parse } from "../../../../constructs/spec/parse.js";
-import { evaluateWhole } from "../../../../provider/managed/evaluate.js";
-import { rememberedPlacement } from "../../../../provider/managed/group-memory.js";
+import { evaluateWhole } from "../../../../provider/composite/evaluate.js";
+import { rememberedPlacement } from "../../../../provider/composite/group-memory.js";
 import { movedWorkerRefusals } from "../../../../provider/resources/barrier/placement.js";
 import { fixedChanges } from "../../../../provider/resources/composite/immutable.js";
 import { poolClash } from "../../../../provider/resources/node-group/pools-seen.js";
 import type { ObjectValue } from "../../../../provider/terraform/framework/value.js";
-import { specOf } from "../../../support/blueprint.js";
-import { clouds, clusterOn, inputOf } from "../../../support/cloud-specs.js";
-import { testContext } from "../../../support/context.js";
+import { specOf } from "../../../support/fixtures/blueprint.js";
+import { clouds, clusterOn, inputOf } from "../../../support/fixtures/cloud-specs.js";
+import { testContext } from "../../../support/fixtures/context.js";
 import { errorsIn, planChange, runningCluster } from "../../../support/spec-changes/planner.js";
 
 afterEach(() => vi.unstubAllEnvs());

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { openWorld } from "../../../support/open-world.js";
+import { openWorld } from "../../../support/harness/open-world.js";
 import { root } from "../../repository/sources.js";
 
 // Python is asked by a program of its own

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { openWorld } from "../../../support/open-world.js";
+import { openWorld } from "../../../support/harness/open-world.js";
 import { root } from "../../repository/sources.js";
 
 // Python is asked by a program of its own

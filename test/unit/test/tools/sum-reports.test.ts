@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { openWorld } from "../../../support/open-world.js";
+import { openWorld } from "../../../support/harness/open-world.js";
 import { root } from "../../repository/sources.js";
 
 // the script is a program: its last line and its exit code are what CI reads

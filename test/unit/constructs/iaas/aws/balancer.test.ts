@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { mappings } from "../../../../../constructs/iaas/registry.js";
 import { ref, refsIn } from "../../../../../constructs/iaas/resource.js";
-import { ec2, zonesOf } from "../../../../support/ec2-cluster.js";
+import { ec2, zonesOf } from "../../../../support/fixtures/ec2-cluster.js";
 
 const closed = { vpc_config: { public_access_cidrs: [], endpoint_public_access: false } };
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { betterKnown } from "../../../../../constructs/iaas/capabilities.js";
 import { mappingOf } from "../../../../../constructs/iaas/registry.js";
 import { wordProblem } from "../../../../../constructs/spec/problem.js";
-import { type Ec2, ec2, ec2Input, ec2Problems, ec2Spec } from "../../../../support/ec2-cluster.js";
+import { type Ec2, ec2, ec2Input, ec2Problems, ec2Spec } from "../../../../support/fixtures/ec2-cluster.js";
 
 const web = (cloud: Ec2, more: object) => ({
   node_groups: { web: { ...(ec2Input(cloud).node_groups as { readonly web: object }).web, ...more } },

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { betterKnown } from "../../../../../constructs/iaas/capabilities.js";
 import { mappingOf } from "../../../../../constructs/iaas/registry.js";
-import { ec2Problems, ec2Spec, zonesOf } from "../../../../support/ec2-cluster.js";
+import { ec2Problems, ec2Spec, zonesOf } from "../../../../support/fixtures/ec2-cluster.js";
 
 const zone = zonesOf.aws[0];
 const subnets = (of: object) => Object.fromEntries(zonesOf.aws.map((name, n) => [name, { cidr: `10.98.${n * 16}.0/20`, ...of }]));

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { awsVendor, k2Vendor } from "../../../../../constructs/iaas/aws/vendor.js";
 import { type Args, refsIn } from "../../../../../constructs/iaas/resource.js";
 import { contains, parseCidr } from "../../../../../constructs/spec/cidr.js";
-import { ec2, zonesOf } from "../../../../support/ec2-cluster.js";
+import { ec2, zonesOf } from "../../../../support/fixtures/ec2-cluster.js";
 
 interface End {
   readonly address: string;

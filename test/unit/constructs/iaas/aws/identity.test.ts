@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import type { Policy } from "../../../../../constructs/iaas/aws/policies.js";
 import { unhonoured } from "../../../../../constructs/iaas/capabilities.js";
 import { ref } from "../../../../../constructs/iaas/resource.js";
-import { clouds, clusterOn } from "../../../../support/cloud-specs.js";
-import { ec2, ec2Problems, type Mapped, zonesOf } from "../../../../support/ec2-cluster.js";
+import { clouds, clusterOn } from "../../../../support/fixtures/cloud-specs.js";
+import { ec2, ec2Problems, type Mapped, zonesOf } from "../../../../support/fixtures/ec2-cluster.js";
 
 const policy = ({ args }: Mapped, name: string) => (JSON.parse(String(args(name).policy)) as Policy).Statement;
 const boots = ({ of, args }: Mapped) => of("honest_boot").map(args);

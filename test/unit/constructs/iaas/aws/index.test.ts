@@ -1,9 +1,9 @@
 // What the shared contract suite does not ask: every argument of every shape of a cluster against the vendors' schemas.
 import { describe, expect, it } from "vitest";
 import { type Arg, isRef, isText } from "../../../../../constructs/iaas/resource.js";
-import { argumentProblems, cloudSchema } from "../../../../support/cloud-schema.js";
-import { type Ec2, ec2, ec2Stack, zonesOf } from "../../../../support/ec2-cluster.js";
-import { graphOf } from "../../../../support/stack-graph.js";
+import { graphOf } from "../../../../support/checks/stack-graph.js";
+import { argumentProblems, cloudSchema } from "../../../../support/fixtures/cloud-schema.js";
+import { type Ec2, ec2, ec2Stack, zonesOf } from "../../../../support/fixtures/ec2-cluster.js";
 
 type Input = Readonly<Record<string, unknown>>;
 

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { betterKnown } from "../../../../../constructs/iaas/capabilities.js";
 import { mappingOf } from "../../../../../constructs/iaas/registry.js";
 import { contains, parseCidr } from "../../../../../constructs/spec/cidr.js";
-import { integrationOn } from "../../../../support/cloud-integration.js";
-import { type Ec2, ec2, ec2Spec, zonesOf } from "../../../../support/ec2-cluster.js";
+import { integrationOn } from "../../../../support/fixtures/cloud-integration.js";
+import { type Ec2, ec2, ec2Spec, zonesOf } from "../../../../support/fixtures/ec2-cluster.js";
 
 const integrated = (cloud: Ec2, more: object = {}) => ({ cloud_integration: { ...integrationOn(cloud), ...more } });
 const ownController = { images: { cloud_controller: "registry.example.com/controller:v1" } };

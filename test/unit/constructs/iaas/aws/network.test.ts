@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ref } from "../../../../../constructs/iaas/resource.js";
-import { ec2, zonesOf } from "../../../../support/ec2-cluster.js";
+import { ec2, zonesOf } from "../../../../support/fixtures/ec2-cluster.js";
 
 const [a, b, c] = zonesOf.aws;
 const subnets = (more: object = {}) =>

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { ref } from "../../../../../constructs/iaas/resource.js";
-import { ec2, ec2Spec } from "../../../../support/ec2-cluster.js";
-import { firewallTable } from "../../../../support/firewall-table.js";
+import { firewallTable } from "../../../../support/checks/firewall-table.js";
+import { ec2, ec2Spec } from "../../../../support/fixtures/ec2-cluster.js";
 
 const ingress = "aws_vpc_security_group_ingress_rule";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { hcloud } from "../../../../../constructs/iaas/hcloud.js";
+import { hcloud } from "../../../../../constructs/iaas/hcloud/index.js";
 import { refsIn } from "../../../../../constructs/iaas/resource.js";
-import { atControlPlanes, type HcloudOver, hcloudResources } from "../../../../support/hcloud.js";
+import { atControlPlanes, type HcloudOver, hcloudResources } from "../../../../support/fixtures/hcloud.js";
 
 const part = (name: string, over: HcloudOver = {}) => hcloudResources(over).get(`endpoint/balancer${name}`);
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { warn } from "../../../../../constructs/iaas/hcloud/warn.js";
-import { atControlPlanes, hcloudProblems, hcloudSpec } from "../../../../support/hcloud.js";
+import { atControlPlanes, hcloudProblems, hcloudSpec } from "../../../../support/fixtures/hcloud.js";
 
 const codes = (over: Parameters<typeof hcloudProblems>[0]) => hcloudProblems(over).map(({ code, path }) => `${code} ${path.join(".")}`);
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { firewallRows } from "../../../../../constructs/blueprint/firewall.js";
 import { placeholderRule } from "../../../../../constructs/iaas/hcloud/firewall.js";
 import { ref } from "../../../../../constructs/iaas/resource.js";
-import { atControlPlanes, type HcloudOver, hcloudResources, hcloudSpec } from "../../../../support/hcloud.js";
+import { atControlPlanes, type HcloudOver, hcloudResources, hcloudSpec } from "../../../../support/fixtures/hcloud.js";
 
 const rules = (role: string, over: HcloudOver = {}) => hcloudResources(over).get(`shared/firewall/${role}`)?.args.rule;
 const ssh = { protocol: "tcp", from_port: 22, cidr: "198.51.100.7/32", reason: "maintenance" };

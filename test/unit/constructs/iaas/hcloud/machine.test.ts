@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { placeholderRule } from "../../../../../constructs/iaas/hcloud/firewall.js";
 import { ref, text } from "../../../../../constructs/iaas/resource.js";
-import { atControlPlanes, type HcloudOver, hcloudResources } from "../../../../support/hcloud.js";
+import { atControlPlanes, type HcloudOver, hcloudResources } from "../../../../support/fixtures/hcloud.js";
 
 const named = (name: string, over: HcloudOver = {}) => hcloudResources(over).get(name);
 const worker = "group/web/fsn1/0/machine";

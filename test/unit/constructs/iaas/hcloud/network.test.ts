@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { halves } from "../../../../../constructs/iaas/hcloud/network.js";
 import { ref } from "../../../../../constructs/iaas/resource.js";
-import { hcloudResources } from "../../../../support/hcloud.js";
+import { hcloudResources } from "../../../../support/fixtures/hcloud.js";
 
 describe("network", () => {
   it.each([

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { serversPerGroup } from "../../../../../constructs/iaas/hcloud/placement.js";
 import { isRef } from "../../../../../constructs/iaas/resource.js";
-import { hcloudResources } from "../../../../support/hcloud.js";
+import { hcloudResources } from "../../../../support/fixtures/hcloud.js";
 
 const groupsOf = (desired_size: number, more: object = {}) => {
   const all = hcloudResources({ groups: { web: { scaling_config: { desired_size, max_size: 90 }, zones: ["fsn1", "nbg1"] } }, ...more });

@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { readCertificates, readPrivateKey } from "../../../../../constructs/spec/content/pem.js";
-import { createAuthorities } from "../../../../../provider/pki/create.js";
+import { createAuthorities } from "../../../../../provider/clients/pki/create.js";
 
 const { ca, etcdCa } = createAuthorities("demo", 24, 0);
 const { cert, key } = ca;

@@ -4,7 +4,7 @@ import { mapCluster } from "../../../../../constructs/iaas/map.js";
 import { mappingOf } from "../../../../../constructs/iaas/registry.js";
 import { parse } from "../../../../../constructs/spec/parse.js";
 import { warnings } from "../../../../../constructs/spec/warnings.js";
-import { inputOf } from "../../../../support/cloud-specs.js";
+import { inputOf } from "../../../../support/fixtures/cloud-specs.js";
 
 const issuer = { name: "corp", issuer_url: "https://id.example.com/", audiences: ["kubernetes"] };
 const oidc = (...changes: readonly object[]) => ({ access_config: { oidc: changes.map((change) => ({ ...issuer, ...change })) } });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { afterPlanApplied, isRefusal, nextStep, type Rules } from "../../../../../provider/cli/converge/next-step.js";
 import type { PlanView } from "../../../../../provider/cli/converge/plan-view.js";
-import { afterWait, type History, noHistory } from "../../../../../provider/managed/decide.js";
+import { afterWait, type History, noHistory } from "../../../../../provider/composite/decide.js";
 import { change, roll, view } from "./plans.js";
 
 const rules = (over: Partial<Rules> = {}): Rules => ({ limit: 100, yes: false, allowDestroy: false, ...over });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { nodeState, poll } from "../../../../../provider/cli/demo/cluster.js";
-import { testClock } from "../../../../support/clock.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 const node = (ready: string, unschedulable = false) => ({
   apiVersion: "v1",

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { withEarlyWorkload } from "../../../../../provider/cli/demo/early-workload.js";
-import type { KubeClient } from "../../../../../provider/kube/client.js";
-import { failed, ok } from "../../../../../provider/kube/outcome.js";
-import { testClock } from "../../../../support/clock.js";
+import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
+import { failed, ok } from "../../../../../provider/clients/kube/outcome.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 /** An API that is first unreachable, then has no CoreDNS, and has it from request number `from`. */
 function setUp(from: number) {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { Io } from "../../../../../provider/cli/command.js";
 import { withEngineHost } from "../../../../../provider/cli/demo/engine-host.js";
-import { findEngineHost } from "../../../../../provider/cluster/local/engine-host.js";
+import { findEngineHost } from "../../../../../provider/cluster/health/local/engine-host.js";
 import { terraformEnvironment } from "../../../../../provider/terraform/runner/environment.js";
 
 let home: string;

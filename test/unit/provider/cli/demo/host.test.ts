@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { engineWarnings, ensureBuilders, hostOf } from "../../../../../provider/cli/demo/host.js";
 import { ensureTerraform } from "../../../../../provider/cli/demo/program.js";
-import { goCache } from "../../../../../provider/cluster/local/disk-space.js";
+import { goCache } from "../../../../../provider/cluster/health/local/disk-space.js";
 
 const debian = 'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nID=debian\n';
 const ubuntu = "ID=ubuntu\nID_LIKE=debian\n";

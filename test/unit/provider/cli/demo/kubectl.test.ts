@@ -7,10 +7,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { linkKubectl } from "../../../../../provider/cli/demo/kubectl.js";
-import { hostArchitecture } from "../../../../../provider/mirror/artefact.js";
-import { ChecksumMismatch } from "../../../../../provider/mirror/fetcher.js";
-import { componentsOf, defaultVersion } from "../../../../../provider/mirror/versions.js";
-import { openWorld } from "../../../../support/open-world.js";
+import { hostArchitecture } from "../../../../../provider/clients/mirror/artefact.js";
+import { ChecksumMismatch } from "../../../../../provider/clients/mirror/fetcher.js";
+import { componentsOf, defaultVersion } from "../../../../../provider/clients/mirror/versions.js";
+import { openWorld } from "../../../../support/harness/open-world.js";
 
 // A loopback server stands in for dl.k8s.io.
 openWorld("sockets");

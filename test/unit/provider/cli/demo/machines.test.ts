@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { describeMachine } from "../../../../../provider/cli/demo/machines.js";
-import { lastLines, readMarker } from "../../../../../provider/cluster/local/boot-output.js";
+import { lastLines, readMarker } from "../../../../../provider/cluster/health/local/boot-output.js";
 
 const up = { Running: true, ExitCode: 0 };
 const marker = (stage: string, ok: boolean, reason = "") => ({ stage, ok, reason, at: "2026-01-01T00:00:00Z" });

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { nodesFromState, withNodeProgress } from "../../../../../provider/cli/demo/node-progress.js";
-import type { NodePhase } from "../../../../../provider/cluster/local/node-phases.js";
-import { testClock } from "../../../../support/clock.js";
+import type { NodePhase } from "../../../../../provider/cluster/health/local/node-phases.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 type Poll = Readonly<Record<string, NodePhase>> | Error;
 

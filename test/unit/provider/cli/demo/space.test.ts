@@ -3,11 +3,11 @@ import { commands } from "../../../../../provider/cli/commands.js";
 import { requireSpace, shortages } from "../../../../../provider/cli/demo/space.js";
 import { placeFinding } from "../../../../../provider/cli/doctor.js";
 import { commandHelp } from "../../../../../provider/cli/help.js";
+import { machineRecipe, recipeLabel } from "../../../../../provider/clients/mirror/machine-image.js";
+import { componentsOf } from "../../../../../provider/clients/mirror/versions.js";
 import { createEngine } from "../../../../../provider/clouds/local/engine.js";
-import { engineNeeds, mirrorNeed, type Need, sizes } from "../../../../../provider/cluster/local/disk-space.js";
-import { machineRecipe, recipeLabel } from "../../../../../provider/mirror/machine-image.js";
-import { componentsOf } from "../../../../../provider/mirror/versions.js";
-import { fakeDocker, message } from "../../../../support/fake-docker.js";
+import { engineNeeds, mirrorNeed, type Need, sizes } from "../../../../../provider/cluster/health/local/disk-space.js";
+import { fakeDocker, message } from "../../../../support/fakes/docker/docker.js";
 
 const need = (path: string, bytes: number, free: number | null, device = 1): Need => ({
   what: `things in ${path}`,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { displayFor } from "../../../../../provider/cli/demo/display.js";
 import { createStages, type Stage } from "../../../../../provider/cli/demo/stages.js";
-import { testClock } from "../../../../support/clock.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 const esc = "\u001b";
 

@@ -3,10 +3,10 @@
 import { expect, it } from "vitest";
 import { nodesReady } from "../../../../../provider/cli/demo/cluster.js";
 import { checkWorkload } from "../../../../../provider/cli/demo/workload.js";
-import type { KubeClient } from "../../../../../provider/kube/client.js";
-import type { KubeObject } from "../../../../../provider/kube/object.js";
-import { failed, ok } from "../../../../../provider/kube/outcome.js";
-import { testClock } from "../../../../support/clock.js";
+import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
+import type { KubeObject } from "../../../../../provider/clients/kube/object.js";
+import { failed, ok } from "../../../../../provider/clients/kube/outcome.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 const { signal } = new AbortController();
 const unfit = "0/1 nodes are available: 1 node(s) had untolerated taint(s)";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { diagnosisText } from "../../../../../provider/cli/diagnosis/render.js";
-import { evidence } from "../../cluster/diagnosis/evidence.js";
+import { evidence } from "../../cluster/health/diagnosis/evidence.js";
 
 it("numbers the findings, most likely first, with evidence and fixes", () => {
   const text = diagnosisText(evidence(), [

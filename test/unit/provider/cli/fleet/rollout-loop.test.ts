@@ -7,8 +7,8 @@ import {
   type Target,
   type UpdateResult,
 } from "../../../../../provider/cli/fleet/rollout-loop.js";
-import { defaultRolloutPolicy } from "../../../../../provider/waves/planner.js";
-import { testClock } from "../../../../support/clock.js";
+import { defaultRolloutPolicy } from "../../../../../provider/fleet/waves.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 /** Clusters a, b and c: one for each wave. */
 async function rollout(changes: (clock: Clock) => Readonly<Record<string, Partial<Target>>>, over: Partial<RolloutOptions> = {}) {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { FlagValues, Io } from "../../../../../provider/cli/command.js";
 import { reportSmoke } from "../../../../../provider/cli/smoke/command.js";
 import { noEgressReason, settingsOf } from "../../../../../provider/cli/smoke/settings.js";
-import { type Faults, printed, SmokeCluster } from "../../../../support/smoke-cluster.js";
+import { type Faults, printed, SmokeCluster } from "../../../../support/fakes/kube/smoke-cluster.js";
 
 async function smoke(faults: Faults, json: boolean, signal = new AbortController().signal) {
   const out: string[] = [];

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { commands } from "../../../../../provider/cli/commands.js";
 import { main } from "../../../../../provider/cli/main.js";
-import { putSnapshot, type StandInS3, standInS3 } from "../../../../support/stand-in-s3.js";
+import { putSnapshot, type StandInS3, standInS3 } from "../../../../support/fakes/clouds/s3.js";
 
 // key derivation is slow on purpose
 vi.setConfig({ testTimeout: 90_000 });

@@ -6,8 +6,8 @@ import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
 import { UserError } from "../../../../../provider/base/user-error.js";
 import type { FlagValues, Io } from "../../../../../provider/cli/command.js";
 import { snapshotRestore } from "../../../../../provider/cli/snapshot/restore.js";
-import { nextNumber } from "../../../../../provider/cluster/snapshots/restore.js";
-import { putSnapshot, type StandInS3, sha256, standInS3 } from "../../../../support/stand-in-s3.js";
+import { nextNumber } from "../../../../../provider/cluster/backup/restore.js";
+import { putSnapshot, type StandInS3, sha256, standInS3 } from "../../../../support/fakes/clouds/s3.js";
 
 const folder = mkdtempSync(join(tmpdir(), "honest-restore-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

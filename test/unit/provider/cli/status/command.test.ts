@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { showStatus } from "../../../../../provider/cli/status/command.js";
-import { testClock } from "../../../../support/clock.js";
-import { report } from "../../cluster/status/fixture.js";
+import { testClock } from "../../../../support/harness/clock.js";
+import { report } from "../../cluster/health/status/fixture.js";
 
 it("waits five seconds between refreshes, and exits with the last verdict", async () => {
   const clock = testClock();

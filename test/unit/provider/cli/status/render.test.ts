@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { statusText } from "../../../../../provider/cli/status/render.js";
-import { ago, span, table } from "../../../../../provider/cluster/status/format.js";
-import { machine, now, report, second } from "../../cluster/status/fixture.js";
+import { ago, span, table } from "../../../../../provider/cluster/health/status/format.js";
+import { machine, now, report, second } from "../../cluster/health/status/fixture.js";
 
 it("is aligned text", () => {
   expect(statusText(report({ leader: "demo-cp-b" }))).toBe(`demo  Kubernetes 1.36.3  https://127.0.0.1:26443  healthy

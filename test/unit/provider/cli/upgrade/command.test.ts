@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { FlagValues } from "../../../../../provider/cli/command.js";
 import { upgradeBy } from "../../../../../provider/cli/upgrade/command.js";
-import type { StatusReport } from "../../../../../provider/cluster/status/shape.js";
-import { report } from "../../cluster/status/fixture.js";
+import type { StatusReport } from "../../../../../provider/cluster/health/status/shape.js";
+import { report } from "../../cluster/health/status/fixture.js";
 
 let cwd: string;
 beforeEach(() => {

@@ -12,7 +12,7 @@ import {
 } from "../../../../../provider/clouds/local/address.js";
 import { createCore } from "../../../../../provider/clouds/local/core.js";
 import { parseHost } from "../../../../../provider/clouds/local/host.js";
-import { fakeDocker } from "../../../../support/fake-docker.js";
+import { fakeDocker } from "../../../../support/fakes/docker/docker.js";
 
 const range = (text: string) => {
   const parsed = parseCidr(text);

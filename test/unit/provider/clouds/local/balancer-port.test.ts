@@ -3,7 +3,7 @@ import { candidatePorts, isPortTaken, portTaken } from "../../../../../provider/
 import { createCore } from "../../../../../provider/clouds/local/core.js";
 import { EngineError } from "../../../../../provider/clouds/local/error.js";
 import { parseHost } from "../../../../../provider/clouds/local/host.js";
-import { fakeDocker } from "../../../../support/fake-docker.js";
+import { fakeDocker } from "../../../../support/fakes/docker/docker.js";
 
 const things: { close(): Promise<void> }[] = [];
 afterEach(async () => {

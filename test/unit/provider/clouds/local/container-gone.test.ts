@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { hasFile, putFiles, readMachineFile } from "../../../../../provider/clouds/local/archive.js";
 import { isGone } from "../../../../../provider/clouds/local/container-gone.js";
 import { machineConsole } from "../../../../../provider/clouds/local/logs.js";
-import { inTurn, message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { inTurn, message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 const state = (Status: string) => ({ json: { State: { Status }, Config: { Tty: true } } });
 const gone = message(404, "No such container: c1");

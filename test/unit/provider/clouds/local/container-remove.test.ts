@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { removeContainer } from "../../../../../provider/clouds/local/container-remove.js";
-import { type FakeAnswer, type FakeTable, inTurn, message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { type FakeAnswer, type FakeTable, inTurn, message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 const state = (Status: string): FakeAnswer => ({ json: { State: { Status } } });
 const done = { status: 204 };

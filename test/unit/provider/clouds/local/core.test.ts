@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { type Core, chooseVersion, createCore } from "../../../../../provider/clouds/local/core.js";
 import { EngineError } from "../../../../../provider/clouds/local/error.js";
 import { parseHost } from "../../../../../provider/clouds/local/host.js";
-import { type FakeDocker, type FakeTable, fakeDocker, message } from "../../../../support/fake-docker.js";
+import { type FakeDocker, type FakeTable, fakeDocker, message } from "../../../../support/fakes/docker/docker.js";
 
 const open: { close(): Promise<void> }[] = [];
 const engine = async (table: FakeTable): Promise<{ core: Core; fake: FakeDocker }> => {

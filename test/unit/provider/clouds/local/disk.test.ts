@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { createDisk, deleteDisk, mustFindDisks } from "../../../../../provider/clouds/local/disk.js";
 import { packTar } from "../../../../../provider/clouds/local/tar.js";
-import { type FakeRequest, type FakeTable, message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { type FakeRequest, type FakeTable, message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 const engine = (table: FakeTable) =>
   fakeEngine({

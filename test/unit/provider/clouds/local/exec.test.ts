@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { execIn } from "../../../../../provider/clouds/local/exec.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 it("runs a command and returns its exit code, stdout and stderr", async () => {
   const frame = (stream: number, text: string): Buffer =>

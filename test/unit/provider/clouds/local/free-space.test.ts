@@ -5,9 +5,9 @@ import { honestLocalDisk } from "../../../../../provider/resources/local/disk.js
 import { honestLocalMachine } from "../../../../../provider/resources/local/machine.js";
 import { honestLocalNetwork } from "../../../../../provider/resources/local/network.js";
 import type { Resource } from "../../../../../provider/terraform/framework/resource.js";
-import { message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
-import { complete, contextOf } from "../../../../support/local-resource.js";
+import { message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
+import { complete, contextOf } from "../../../../support/fixtures/local-resource.js";
 
 it("free space is that of the nearest folder that exists", async () => {
   expect(await freeAt("/no/such/folder")).toMatchObject({ device: (await freeAt("/")).device });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { runHelper, sweepHelpers } from "../../../../../provider/clouds/local/helper-container.js";
-import { type FakeTable, inTurn, message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { type FakeTable, inTurn, message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 const engine = async (table: FakeTable) => {
   const { fake, core } = await fakeEngine({

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { anyOwnImage, buildImage, imageExists, importImage } from "../../../../../provider/clouds/local/image.js";
-import { message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 const lines = (...values: object[]): { bytes: Buffer } => ({ bytes: Buffer.from(values.map((v) => JSON.stringify(v)).join("\r\n")) });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { attachLoops, imageFile, parseLoops } from "../../../../../provider/clouds/local/loop.js";
-import { message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 describe("parseLoops", () => {
   const listing = [

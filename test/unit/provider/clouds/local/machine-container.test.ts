@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { containerBody } from "../../../../../provider/clouds/local/machine-container.js";
-import { message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 const body = async (cgroup: string, privileged: boolean) => {
   const { core } = await fakeEngine({

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { expect, it } from "vitest";
 import { machineFiles } from "../../../../../provider/clouds/local/machine-files.js";
-import { openWorld } from "../../../../support/open-world.js";
+import { openWorld } from "../../../../support/harness/open-world.js";
 
 // Python itself says whether it understands a script
 openWorld("processes");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { claimNetwork, createNetwork, deleteNetwork } from "../../../../../provider/clouds/local/network.js";
-import { type FakeTable, message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { type FakeTable, message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 const engine = (table: FakeTable) =>
   fakeEngine({

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { listOwned, ownedClusters, removeOwned } from "../../../../../provider/clouds/local/owned.js";
-import { type FakeTable, message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { type FakeTable, message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 const labels = (kind: string, name: string) => ({
   "honest-paas.dev/cluster": "demo",

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { findPrivileges, privilegeFlags, probe } from "../../../../../provider/clouds/local/probe.js";
-import { type FakeRequest, type FakeTable, message } from "../../../../support/fake-docker.js";
-import { fakeEngine } from "../../../../support/fake-engine.js";
+import { type FakeRequest, type FakeTable, message } from "../../../../support/fakes/docker/docker.js";
+import { fakeEngine } from "../../../../support/fakes/docker/engine.js";
 
 const engine = (table: FakeTable) =>
   fakeEngine({ "POST /containers/create": { json: { Id: "x" } }, "DELETE /containers/*": { status: 204 }, ...table });

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { createCore } from "../../../../../provider/clouds/local/core.js";
 import { parseHost } from "../../../../../provider/clouds/local/host.js";
-import { openWorld } from "../../../../support/open-world.js";
+import { openWorld } from "../../../../support/harness/open-world.js";
 
 // certificates come from openssl
 openWorld("sockets", "processes");

@@ -4,7 +4,7 @@ import { delimiter, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { parse } from "yaml";
 import { decodeText } from "../../../../../provider/cluster/access/encoding.js";
-import { forms, type MergeOptions, mergeInto, plain } from "../../../../support/kubeconfig-forms.js";
+import { forms, type MergeOptions, mergeInto, plain } from "../../../../support/fixtures/kubeconfig-forms.js";
 
 vi.mock("node:fs", async (original) => {
   const real = await original<typeof fs>();

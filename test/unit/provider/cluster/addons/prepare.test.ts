@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import type { KubeObject } from "../../../../../provider/clients/kube/object.js";
 import { imagesOf, prepare } from "../../../../../provider/cluster/addons/prepare.js";
-import type { KubeObject } from "../../../../../provider/kube/object.js";
 import { deploymentOf } from "../../../../support/addons/cluster.js";
 
 const object = (apiVersion: string, kind: string, more: object = {}): KubeObject => ({

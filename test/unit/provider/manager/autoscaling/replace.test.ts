@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readPoolState } from "../../../../../provider/cluster/pools/read.js";
+import { readPoolState } from "../../../../../provider/cluster/autoscaling/read.js";
 import { nodeNameOfMachine, revisionOf, Simulation } from "../../../../support/autoscaling/simulation.js";
 
 const revisions = (world: Simulation): readonly string[] => world.cloud.existing.map(({ revision }) => revision);

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, it, onTestFinished } from "vitest";
-import type { PoolDocument } from "../../../../../provider/cluster/pools/document.js";
+import type { PoolDocument } from "../../../../../provider/cluster/autoscaling/document.js";
 import { serveAutoscaler } from "../../../../../provider/manager/autoscaling/server.js";
 import { createServerCertificate } from "../../../../../provider/terraform/protocol/certificate.js";
 import { type AutoscalerClient, autoscalerClient } from "../../../../support/autoscaling/client.js";
 import { poolDocument, revisionOf, Simulation } from "../../../../support/autoscaling/simulation.js";
-import { openWorld } from "../../../../support/open-world.js";
+import { openWorld } from "../../../../support/harness/open-world.js";
 
 openWorld("sockets");
 

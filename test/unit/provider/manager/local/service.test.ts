@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { KubeObject } from "../../../../../provider/kube/object.js";
+import type { KubeObject } from "../../../../../provider/clients/kube/object.js";
 import { backendsOf, balancerName, requestFor } from "../../../../../provider/manager/local/service.js";
 
 const service = (spec: object, metadata: object = {}): KubeObject => ({

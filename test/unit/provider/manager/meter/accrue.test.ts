@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import type { OpenRecord } from "../../../../../provider/cluster/usage/records.js";
+import type { OpenRecord } from "../../../../../provider/cluster/hosted/usage/records.js";
 import { absentAt, accrue, firstRecord, type Observation, type Sample } from "../../../../../provider/manager/meter/accrue.js";
 
 const start = Date.parse("2026-11-30T23:58:00Z");

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { honestAddonVersions } from "../../../../../provider/resources/addon-versions/data-source.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const read = (addon_name: string, kubernetes_version: string) =>
   honestAddonVersions.read({ config: { addon_name, kubernetes_version } }, testContext());

@@ -3,7 +3,7 @@ import { catalogueVersion, desiredOf, inputDigest } from "../../../../../provide
 import { valuesOf } from "../../../../../provider/resources/addon/rendering.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
 import { sha256 } from "../../../../support/addons/charts.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const desired = (value: ObjectValue, version = "1.36.3") => {
   const target = { name: "prod", version, access: null, mirror: { binaries: null, ca: null } };

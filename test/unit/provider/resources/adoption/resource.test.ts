@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { adoptedLabel } from "../../../../../provider/cluster/adoption/objects.js";
-import { connect } from "../../../../../provider/kube/client.js";
-import { writeMarker } from "../../../../../provider/kube/marker.js";
+import { connect } from "../../../../../provider/clients/kube/client.js";
+import { writeMarker } from "../../../../../provider/clients/kube/marker.js";
+import { adoptedLabel } from "../../../../../provider/cluster/hosted/adoption/objects.js";
 import { honestAdoption } from "../../../../../provider/resources/adoption/resource.js";
 import { honestCluster } from "../../../../../provider/resources/cluster/resource.js";
 import { createVendorFactory } from "../../../../../provider/resources/composite/session.js";
-import { testClock } from "../../../../support/clock.js";
-import { testContext } from "../../../../support/context.js";
-import { issueTestClient } from "../../../../support/stand-in/certificates.js";
-import { type StandIn, standInCluster } from "../../../../support/stand-in-cluster.js";
+import { issueTestClient } from "../../../../support/fakes/kube/certificates.js";
+import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 let cluster: StandIn;
 beforeEach(async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { NodeFacts } from "../../../../../provider/cluster/rollout/facts.js";
+import type { NodeFacts } from "../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { certificatePolicy, certificateProblems, certificateWarnings } from "../../../../../provider/resources/barrier/certificates.js";
 import { unknown } from "../../../../../provider/terraform/framework/value.js";
 

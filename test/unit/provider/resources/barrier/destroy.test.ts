@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
-import type { KubeClient } from "../../../../../provider/kube/client.js";
-import { writeMarker } from "../../../../../provider/kube/marker.js";
-import { failed } from "../../../../../provider/kube/outcome.js";
+import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
+import { writeMarker } from "../../../../../provider/clients/kube/marker.js";
+import { failed } from "../../../../../provider/clients/kube/outcome.js";
 import { tearDown } from "../../../../../provider/resources/barrier/destroy.js";
 import { cloudIntegration } from "../../../../../provider/resources/barrier/parts/cloud-integration.js";
 import { tornDownClusters } from "../../../../../provider/resources/shared/torn-down.js";
 import type { Context } from "../../../../../provider/terraform/framework/resource.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testClock } from "../../../../support/clock.js";
-import { testContext } from "../../../../support/context.js";
-import { FakeStorageApi } from "../../../../support/fake-storage-api.js";
+import { FakeStorageApi } from "../../../../support/fakes/kube/storage-api.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 const barrier = (cloud: string, more: ObjectValue = {}): ObjectValue => ({
   cluster: "prod",

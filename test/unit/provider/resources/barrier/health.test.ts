@@ -1,7 +1,7 @@
 // The plan's warning about unhealthy nodes, built from the reports of live agents.
 import { describe, expect, it } from "vitest";
-import { healthReport } from "../../../../../provider/cluster/facts/node-status.js";
-import type { HealthFacts, NodeFacts } from "../../../../../provider/cluster/rollout/facts.js";
+import { healthReport } from "../../../../../provider/cluster/lifecycle/facts/node-status.js";
+import type { HealthFacts, NodeFacts } from "../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { healthWarnings } from "../../../../../provider/resources/barrier/health.js";
 
 const well: HealthFacts = { problems: [], healed: [], selfHeal: true, maintenance: null };

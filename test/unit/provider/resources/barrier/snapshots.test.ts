@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import type { NodeFacts, SnapshotsFacts } from "../../../../../provider/cluster/rollout/facts.js";
+import type { NodeFacts, SnapshotsFacts } from "../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { snapshotWarnings } from "../../../../../provider/resources/barrier/snapshots.js";
-import { nodeFacts } from "../../../../support/facts.js";
+import { nodeFacts } from "../../../../support/fixtures/facts.js";
 
 const hour = 3_600_000;
 const now = Date.parse("2026-06-02T12:00:00Z");

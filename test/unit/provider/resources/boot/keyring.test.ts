@@ -1,15 +1,15 @@
 import { createHash } from "node:crypto";
 import { expect, it } from "vitest";
 import { type MachineSpec, revisionOf } from "../../../../../constructs/blueprint/machine-spec.js";
-import { createAuthorities } from "../../../../../provider/pki/create.js";
+import { createAuthorities } from "../../../../../provider/clients/pki/create.js";
 import { render } from "../../../../../provider/resources/boot/render.js";
 import { honestBoot } from "../../../../../provider/resources/boot/resource.js";
 import { largestInputs } from "../../../../../provider/resources/boot/sample.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import { type ObjectValue, unknown, type Value } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
-import { healthy } from "../../../../support/facts.js";
-import { members, pkiText, spec } from "../../cluster/boot/inputs.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { healthy } from "../../../../support/fixtures/facts.js";
+import { members, pkiText, spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const name = "demo-cp-a";
 const secret = (n: number): string => createHash("sha256").update(`${n}`).digest("base64");

@@ -2,16 +2,16 @@
 import { describe, expect, it } from "vitest";
 import { revisionOf } from "../../../../../constructs/blueprint/machine-spec.js";
 import { compactRoster, expandRoster } from "../../../../../constructs/blueprint/roster.js";
-import type { Facts } from "../../../../../provider/cluster/rollout/facts.js";
-import { ok } from "../../../../../provider/kube/outcome.js";
+import { ok } from "../../../../../provider/clients/kube/outcome.js";
+import type { Facts } from "../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { honestBoot } from "../../../../../provider/resources/boot/resource.js";
 import { validateBoot } from "../../../../../provider/resources/boot/validate.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import type { Context, Private } from "../../../../../provider/terraform/framework/resource.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
-import { healthy } from "../../../../support/facts.js";
-import { pkiText, spec } from "../../cluster/boot/inputs.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { healthy } from "../../../../support/fixtures/facts.js";
+import { pkiText, spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const namesOf = (count: number): readonly string[] => Array.from({ length: count }, (_, n) => `demo-web-a-${n}`);
 const specOf = (name: string, epoch = 0) => spec({ name, role: "worker", pool: "web", template_epoch: epoch });

@@ -3,15 +3,15 @@
 import { describe, expect, it } from "vitest";
 import { revisionOf, verbatimRevisionOf } from "../../../../../constructs/blueprint/machine-spec.js";
 import { systemClock } from "../../../../../provider/base/clock.js";
-import type { Facts } from "../../../../../provider/cluster/rollout/facts.js";
-import { ok } from "../../../../../provider/kube/outcome.js";
+import { ok } from "../../../../../provider/clients/kube/outcome.js";
+import type { Facts } from "../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { honestBoot } from "../../../../../provider/resources/boot/resource.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import type { Context } from "../../../../../provider/terraform/framework/resource.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
-import { healthy, nodeFacts } from "../../../../support/facts.js";
-import { pkiText, spec } from "../../cluster/boot/inputs.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { healthy, nodeFacts } from "../../../../support/fixtures/facts.js";
+import { pkiText, spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const name = "demo-web-a-0";
 const machine = { name, role: "worker", pool: "web" } as const;

@@ -4,9 +4,9 @@ import { revisionOf } from "../../../../../constructs/blueprint/machine-spec.js"
 import { honestBoot } from "../../../../../provider/resources/boot/resource.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
-import { healthy, silent } from "../../../../support/facts.js";
-import { members, pkiText, spec } from "../../cluster/boot/inputs.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { healthy, silent } from "../../../../support/fixtures/facts.js";
+import { members, pkiText, spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const names = Object.keys(members);
 const ofGeneration = (generation: number) => JSON.stringify({ ...(JSON.parse(pkiText) as object), ...(generation ? { generation } : {}) });

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { revisionOf } from "../../../../../constructs/blueprint/machine-spec.js";
-import type { Facts, SnapshotsFacts } from "../../../../../provider/cluster/rollout/facts.js";
-import { failed, ok } from "../../../../../provider/kube/outcome.js";
+import { failed, ok } from "../../../../../provider/clients/kube/outcome.js";
+import type { Facts, SnapshotsFacts } from "../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { honestBoot } from "../../../../../provider/resources/boot/resource.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import type { Context } from "../../../../../provider/terraform/framework/resource.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
-import { healthy, nodeFacts } from "../../../../support/facts.js";
-import { members, pkiText, spec } from "../../cluster/boot/inputs.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { healthy, nodeFacts } from "../../../../support/fixtures/facts.js";
+import { members, pkiText, spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const names = Object.keys(members);
 const rosterOf = (over: object): ObjectValue => Object.fromEntries(names.map((name) => [name, revisionOf(spec({ name, ...over }))]));

@@ -5,8 +5,8 @@ import { planBoot } from "../../../../../provider/resources/boot/plan.js";
 import { etcdNumberOf, isRestoring, restoreProblems, restoreWarning, sourceFor } from "../../../../../provider/resources/boot/restore.js";
 import { validateBoot } from "../../../../../provider/resources/boot/validate.js";
 import { hasUnknown, type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { healthy, silent } from "../../../../support/facts.js";
-import { controlPlane, spec } from "../../cluster/boot/inputs.js";
+import { healthy, silent } from "../../../../support/fixtures/facts.js";
+import { controlPlane, spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const sha256 = "ab".repeat(32);
 const now = Date.parse("2026-12-01T12:00:00Z");

@@ -3,11 +3,11 @@ import { createHash, randomBytes } from "node:crypto";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import type { MachineSpec } from "../../../../../constructs/blueprint/machine-spec.js";
-import { spareBytes } from "../../../../../provider/cluster/boot/user-data.js";
+import { spareBytes } from "../../../../../provider/cluster/lifecycle/boot/user-data.js";
 import { inputProblems, render, stageOutput } from "../../../../../provider/resources/boot/render.js";
 import { largestInputs, sampleLate } from "../../../../../provider/resources/boot/sample.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { spec } from "../../cluster/boot/inputs.js";
+import { spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const ec2 = { encoding: "gzip_base64", user_data_limit: 16_384 };
 /** As long as a certificate of an RSA-4096 CA, and less compressible. */

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { honestCluster } from "../../../../../provider/resources/cluster/resource.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const { validate, schema } = honestCluster({} as never);
 const said = async (config: object) =>

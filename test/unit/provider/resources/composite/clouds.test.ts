@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { CloudName } from "../../../../../constructs/spec/defaults.js";
-import { evaluateCluster, evaluateGroup, neededByGroups } from "../../../../../provider/managed/evaluate.js";
-import { outsideOf } from "../../../../../provider/managed/graph.js";
-import { managedClouds } from "../../../../../provider/managed/input.js";
-import { specOf } from "../../../../support/blueprint.js";
-import { clusterOn, inputOf } from "../../../../support/cloud-specs.js";
+import { evaluateCluster, evaluateGroup, neededByGroups } from "../../../../../provider/composite/evaluate.js";
+import { outsideOf } from "../../../../../provider/composite/graph.js";
+import { managedClouds } from "../../../../../provider/composite/input.js";
+import { specOf } from "../../../../support/fixtures/blueprint.js";
+import { clusterOn, inputOf } from "../../../../support/fixtures/cloud-specs.js";
 
 describe.each(managedClouds)("a managed cluster on %s", (cloud) => {
   const { spec, resources } = clusterOn(cloud as CloudName);

@@ -1,12 +1,12 @@
 // What honest_cluster tells of a cluster of which nothing is known yet but its spec.
 import { describe, expect, it } from "vitest";
-import type { Change } from "../../../../../provider/managed/change.js";
-import { evaluateCluster } from "../../../../../provider/managed/evaluate.js";
-import { parseSpec } from "../../../../../provider/managed/input.js";
-import type { Plan } from "../../../../../provider/managed/plan.js";
+import type { Change } from "../../../../../provider/composite/change.js";
+import { evaluateCluster } from "../../../../../provider/composite/evaluate.js";
+import { parseSpec } from "../../../../../provider/composite/input.js";
+import type { Plan } from "../../../../../provider/composite/plan.js";
 import { clusterValues, plannedValues } from "../../../../../provider/resources/composite/cluster-values.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { clusterOn, inputOf, type Want } from "../../../../support/cloud-specs.js";
+import { clusterOn, inputOf, type Want } from "../../../../support/fixtures/cloud-specs.js";
 
 function valuesOf(cloud: "local" | "aws", want: Want = {}) {
   const { node_groups: _, ...input } = inputOf(cloud, want);

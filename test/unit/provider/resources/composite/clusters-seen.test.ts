@@ -3,7 +3,7 @@ import { honestCluster } from "../../../../../provider/resources/cluster/resourc
 import { honestNodeGroup } from "../../../../../provider/resources/node-group/resource.js";
 import type { Resource } from "../../../../../provider/terraform/framework/resource.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const none = () => expect.fail("nothing is made at validate");
 const nothing = (resource: Resource): ObjectValue =>

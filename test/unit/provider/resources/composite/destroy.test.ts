@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Inventory } from "../../../../../provider/managed/instance.js";
-import { writeCheckpoint } from "../../../../../provider/managed/state/checkpoint.js";
-import { checkpointFolder } from "../../../../../provider/managed/state/paths.js";
+import type { Inventory } from "../../../../../provider/composite/instance.js";
+import { writeCheckpoint } from "../../../../../provider/composite/state/checkpoint.js";
+import { checkpointFolder } from "../../../../../provider/composite/state/paths.js";
 import { destroyAll } from "../../../../../provider/resources/composite/destroy.js";
 import { VendorProblem } from "../../../../../provider/terraform/shim/vendor.js";
-import { specOf } from "../../../../support/blueprint.js";
-import { testContext } from "../../../../support/context.js";
-import { fakeVendor } from "../../../../support/fake-vendor.js";
+import { fakeVendor } from "../../../../support/fakes/clouds/in-memory.js";
+import { specOf } from "../../../../support/fixtures/blueprint.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const thing = (type: string, name: string, needs: readonly string[] = []): Inventory[string] => ({
   current: {

@@ -1,16 +1,16 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import type { KubeClient } from "../../../../../provider/kube/client.js";
-import type { ClusterEvent } from "../../../../../provider/kube/event.js";
-import type { StepResult } from "../../../../../provider/managed/apply.js";
-import type { Action, Change } from "../../../../../provider/managed/change.js";
-import { type Instance, InventoryWriter } from "../../../../../provider/managed/instance.js";
+import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
+import type { ClusterEvent } from "../../../../../provider/clients/kube/event.js";
+import type { StepResult } from "../../../../../provider/composite/apply.js";
+import type { Action, Change } from "../../../../../provider/composite/change.js";
+import { type Instance, InventoryWriter } from "../../../../../provider/composite/instance.js";
 import { apiOf, eventOf, eventWriter, waitingEvents } from "../../../../../provider/resources/composite/events.js";
 import { error } from "../../../../../provider/terraform/framework/diagnostic.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
-import { blueprintOf } from "../../../../support/blueprint.js";
-import { connectedCluster } from "../../../../support/connected-cluster.js";
-import { testContext } from "../../../../support/context.js";
-import type { StandIn } from "../../../../support/stand-in-cluster.js";
+import type { StandIn } from "../../../../support/fakes/kube/cluster.js";
+import { connectedCluster } from "../../../../support/fakes/kube/connected-cluster.js";
+import { blueprintOf } from "../../../../support/fixtures/blueprint.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const { controlPlanes, groups } = blueprintOf({ node_groups: { web: { scaling_config: { desired_size: 1 } } } });
 const members = [...controlPlanes, ...groups.flatMap(({ workers }) => workers)];

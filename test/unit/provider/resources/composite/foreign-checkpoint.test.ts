@@ -2,12 +2,12 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { inventoryText, type StoredInventory, takeOverPath, writeCheckpoint } from "../../../../../provider/managed/state/checkpoint.js";
-import { checkpointFolder } from "../../../../../provider/managed/state/paths.js";
+import { inventoryText, type StoredInventory, takeOverPath, writeCheckpoint } from "../../../../../provider/composite/state/checkpoint.js";
+import { checkpointFolder } from "../../../../../provider/composite/state/paths.js";
 import { checkForeignCheckpoint } from "../../../../../provider/resources/composite/foreign-checkpoint.js";
 import { openJournal } from "../../../../../provider/terraform/shim/journal.js";
-import { testContext } from "../../../../support/context.js";
-import { fakeVendor } from "../../../../support/fake-vendor.js";
+import { fakeVendor } from "../../../../support/fakes/clouds/in-memory.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 describe("checkpoints that may belong to another cluster", () => {
   let data = "";

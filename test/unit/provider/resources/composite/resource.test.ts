@@ -3,14 +3,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ref, type VendorResource } from "../../../../../constructs/iaas/resource.js";
-import { evaluateCluster } from "../../../../../provider/managed/evaluate.js";
-import { checkpointFolder } from "../../../../../provider/managed/state/paths.js";
+import { evaluateCluster } from "../../../../../provider/composite/evaluate.js";
+import { checkpointFolder } from "../../../../../provider/composite/state/paths.js";
 import { type ManagedDefinition, managedResource } from "../../../../../provider/resources/composite/resource.js";
 import { error } from "../../../../../provider/terraform/framework/diagnostic.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { specOf } from "../../../../support/blueprint.js";
-import { testContext } from "../../../../support/context.js";
-import { fakeVendor } from "../../../../support/fake-vendor.js";
+import { fakeVendor } from "../../../../support/fakes/clouds/in-memory.js";
+import { specOf } from "../../../../support/fixtures/blueprint.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const thing = (name: string, needs: readonly string[] = []): VendorResource => ({
   type: "thing",

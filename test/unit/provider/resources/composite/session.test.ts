@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { Account } from "../../../../../provider/managed/account.js";
+import { Account } from "../../../../../provider/composite/account.js";
 import { createVendorFactory } from "../../../../../provider/resources/composite/session.js";
 import type { Vendor } from "../../../../../provider/terraform/shim/vendor.js";
-import { clusterOn } from "../../../../support/cloud-specs.js";
-import { testContext } from "../../../../support/context.js";
+import { clusterOn } from "../../../../support/fixtures/cloud-specs.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 describe("credentials", () => {
   const type = "openstack_networking_network_v2";

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { VendorFactory } from "../../../../../provider/resources/composite/session.js";
 import { readWork } from "../../../../../provider/resources/composite/work.js";
-import { specOf } from "../../../../support/blueprint.js";
-import { testContext } from "../../../../support/context.js";
-import { fakeVendor } from "../../../../support/fake-vendor.js";
+import { fakeVendor } from "../../../../support/fakes/clouds/in-memory.js";
+import { specOf } from "../../../../support/fixtures/blueprint.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 let folder = "";
 beforeEach(() => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { createPki } from "../../../../../provider/pki/create.js";
+import { createPki } from "../../../../../provider/clients/pki/create.js";
 import { desiredRevision } from "../../../../../provider/resources/hosted-control-plane/input.js";
 import { type Observed, planControlPlane, refreshed } from "../../../../../provider/resources/hosted-control-plane/plan.js";
 import { controlPlaneSchema } from "../../../../../provider/resources/hosted-control-plane/schema.js";
 import { validateControlPlane } from "../../../../../provider/resources/hosted-control-plane/validate.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 import { bundleText, controlPlaneConfig, controlPlaneInputOf, withDefaults } from "../../../../support/hosted/control-plane-config.js";
 
 const window = { days: null, hour: 3, duration_hours: 1, timezone: "UTC" };

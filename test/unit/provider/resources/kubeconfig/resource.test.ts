@@ -2,7 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { expect, it } from "vitest";
 import { honestKubeconfig } from "../../../../../provider/resources/kubeconfig/resource.js";
 import type { Context } from "../../../../../provider/terraform/framework/resource.js";
-import { createCa } from "../../../../support/stand-in/certificates.js";
+import { createCa } from "../../../../support/fakes/kube/certificates.js";
 
 const context = {} as Context;
 

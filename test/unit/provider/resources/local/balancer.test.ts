@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { honestLocalBalancer as balancer } from "../../../../../provider/resources/local/balancer.js";
 import { isUnknown } from "../../../../../provider/terraform/framework/value.js";
-import { planOf, problems, stateOf } from "../../../../support/local-resource.js";
+import { planOf, problems, stateOf } from "../../../../support/fixtures/local-resource.js";
 
 const config = {
   cluster: "demo",

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { honestLocalDisk as disk } from "../../../../../provider/resources/local/disk.js";
 import { isDiskGone } from "../../../../../provider/resources/shared/gone.js";
-import { fakeDocker, message } from "../../../../support/fake-docker.js";
-import { contextOf, planOf, problems, stateOf } from "../../../../support/local-resource.js";
+import { fakeDocker, message } from "../../../../support/fakes/docker/docker.js";
+import { contextOf, planOf, problems, stateOf } from "../../../../support/fixtures/local-resource.js";
 
 const config = { cluster: "demo", name: "etcd-a", size_gib: 8, zone: "z1" };
 const state = stateOf(disk, config, { id: "disk-aa", device_id: "/dev/disk/by-id/honest-disk-aa" });

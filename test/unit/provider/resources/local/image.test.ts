@@ -1,10 +1,10 @@
 import { beforeEach, expect, it, vi } from "vitest";
+import { ensureMachineImage, machineImageTag, recipeLabel } from "../../../../../provider/clients/mirror/machine-image.js";
 import type { Engine } from "../../../../../provider/clouds/local/engine.js";
-import { ensureMachineImage, machineImageTag, recipeLabel } from "../../../../../provider/mirror/machine-image.js";
 import { ensureImage } from "../../../../../provider/resources/local/image.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
-vi.mock(import("../../../../../provider/mirror/machine-image.js"), async (original) => ({
+vi.mock(import("../../../../../provider/clients/mirror/machine-image.js"), async (original) => ({
   ...(await original()),
   ensureMachineImage: vi.fn(),
 }));

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { honestLocalMachine as machine } from "../../../../../provider/resources/local/machine.js";
 import { machineSpec, withMachine } from "../../../../../provider/resources/local/machine-schema.js";
 import { isUnknown, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { planOf, problems, stateOf } from "../../../../support/local-resource.js";
+import { planOf, problems, stateOf } from "../../../../support/fixtures/local-resource.js";
 
 const config = {
   cluster: "demo",

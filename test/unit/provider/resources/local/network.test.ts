@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { honestLocalNetwork as network } from "../../../../../provider/resources/local/network.js";
 import { isUnknown } from "../../../../../provider/terraform/framework/value.js";
-import { contextOf, planOf, problems, stateOf } from "../../../../support/local-resource.js";
-import { openWorld } from "../../../../support/open-world.js";
+import { contextOf, planOf, problems, stateOf } from "../../../../support/fixtures/local-resource.js";
+import { openWorld } from "../../../../support/harness/open-world.js";
 
 // the tests connect to a socket that does not exist
 openWorld("sockets");

@@ -1,17 +1,17 @@
 // honest_move against a fake API, which serves as the cluster and as its management cluster. The test plays the agents.
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { moveConfigMap, setKeys, withdrawFromNodes } from "../../../../../provider/cluster/move/request.js";
-import type { KubeClient } from "../../../../../provider/kube/client.js";
-import { readLease } from "../../../../../provider/kube/lease.js";
-import { configMap, type ObjectKey } from "../../../../../provider/kube/object.js";
+import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
+import { readLease } from "../../../../../provider/clients/kube/lease.js";
+import { configMap, type ObjectKey } from "../../../../../provider/clients/kube/object.js";
+import { moveConfigMap, setKeys, withdrawFromNodes } from "../../../../../provider/cluster/hosted/move/request.js";
 import { honestMove } from "../../../../../provider/resources/move/resource.js";
 import { fillDefaults } from "../../../../../provider/terraform/framework/plan.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
-import { testClock } from "../../../../support/clock.js";
-import { testContext } from "../../../../support/context.js";
-import { kubeNode } from "../../../../support/kube-node.js";
-import { connectTo } from "../../../../support/skew-watcher.js";
-import { type StandIn, standInCluster } from "../../../../support/stand-in-cluster.js";
+import { connectTo } from "../../../../support/clusters/skew-watcher.js";
+import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { kubeNode } from "../../../../support/fixtures/kube-node.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 const namespace = "hcp-eu-demo";
 let api: StandIn;

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { groupQuotaWarnings } from "../../../../../provider/resources/node-group/quotas.js";
 import type { Context } from "../../../../../provider/terraform/framework/resource.js";
-import { specOf } from "../../../../support/blueprint.js";
-import { inputOf } from "../../../../support/cloud-specs.js";
-import { testContext } from "../../../../support/context.js";
+import { specOf } from "../../../../support/fixtures/blueprint.js";
+import { inputOf } from "../../../../support/fixtures/cloud-specs.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 function configuredContext(): Context {
   const values = new Map<string, unknown>();

@@ -1,12 +1,12 @@
 // The API stops during a node's removal. That is normal in a full destroy: nothing orders control plane machines after the other
 // memberships, and the last API server outlives the quorum of its etcd.
 import { describe, expect, it } from "vitest";
-import type { KubeClient } from "../../../../../provider/kube/client.js";
-import { type Failure, failed, ok } from "../../../../../provider/kube/outcome.js";
+import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
+import { type Failure, failed, ok } from "../../../../../provider/clients/kube/outcome.js";
 import { deleteNode } from "../../../../../provider/resources/node/delete.js";
 import { clusterRunState } from "../../../../../provider/resources/shared/session.js";
-import { testClock } from "../../../../support/clock.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 const silence: Failure = { kind: "unreachable", message: "connection refused" };
 const noEtcd: Failure = { kind: "status", status: 500, reason: "InternalError", message: "etcdserver: no leader" };

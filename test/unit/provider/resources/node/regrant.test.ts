@@ -1,15 +1,15 @@
 // A worker whose kubelet certificate expired while it was off, against a fake API.
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { join } from "../../../../../provider/cluster/membership/join.js";
-import { writeMarker } from "../../../../../provider/kube/marker.js";
+import { writeMarker } from "../../../../../provider/clients/kube/marker.js";
+import { join } from "../../../../../provider/cluster/lifecycle/membership/join.js";
 import { readNode } from "../../../../../provider/resources/node/read.js";
 import { nodeInput } from "../../../../../provider/resources/node/schema.js";
 import { clusterClient } from "../../../../../provider/resources/shared/session.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
-import { testClock } from "../../../../support/clock.js";
-import { testContext } from "../../../../support/context.js";
-import { kubeNode } from "../../../../support/kube-node.js";
-import { type StandIn, standInCluster } from "../../../../support/stand-in-cluster.js";
+import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { kubeNode } from "../../../../support/fixtures/kube-node.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 let cluster: StandIn;
 let state: ObjectValue;

@@ -1,10 +1,10 @@
 // A control plane node is restored from a snapshot while its API server responds but has no etcd.
 import { expect, it } from "vitest";
-import type { KubeClient } from "../../../../../provider/kube/client.js";
-import { failed } from "../../../../../provider/kube/outcome.js";
+import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
+import { failed } from "../../../../../provider/clients/kube/outcome.js";
 import { deleteNode } from "../../../../../provider/resources/node/delete.js";
-import { testClock } from "../../../../support/clock.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 const broken = async () => failed({ kind: "status", status: 500, reason: "InternalError", message: "etcdserver: no leader" });
 const client = { list: broken, get: broken } as unknown as KubeClient;

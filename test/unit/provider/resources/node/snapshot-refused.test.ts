@@ -1,11 +1,11 @@
 // The state in which the first control plane node is left when the snapshot before an upgrade fails.
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { writeMarker } from "../../../../../provider/kube/marker.js";
+import { writeMarker } from "../../../../../provider/clients/kube/marker.js";
 import { deleteNode } from "../../../../../provider/resources/node/delete.js";
 import { clusterClient } from "../../../../../provider/resources/shared/session.js";
-import { testContext } from "../../../../support/context.js";
-import { kubeNode } from "../../../../support/kube-node.js";
-import { type StandIn, standInCluster } from "../../../../support/stand-in-cluster.js";
+import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { kubeNode } from "../../../../support/fixtures/kube-node.js";
 
 let cluster: StandIn;
 

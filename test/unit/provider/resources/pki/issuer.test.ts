@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { honestPki } from "../../../../../provider/resources/pki/resource.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const issuer_url = "https://id.example.com/demo";
 

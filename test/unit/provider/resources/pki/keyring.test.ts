@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { parseKeyring } from "../../../../../provider/pki/keyring.js";
+import { parseKeyring } from "../../../../../provider/clients/pki/keyring.js";
 import { honestPki } from "../../../../../provider/resources/pki/resource.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const stage = (number: number, state: string) => ({ number, state });
 

@@ -5,7 +5,7 @@ import { honestPki } from "../../../../../provider/resources/pki/resource.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import type { Context } from "../../../../../provider/terraform/framework/resource.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 afterEach(() => vi.unstubAllEnvs());
 

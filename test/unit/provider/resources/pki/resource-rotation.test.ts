@@ -2,17 +2,17 @@
 
 import { describe, expect, it } from "vitest";
 import { systemClock } from "../../../../../provider/base/clock.js";
-import type { Facts, TrustFacts } from "../../../../../provider/cluster/rollout/facts.js";
-import { failed, ok } from "../../../../../provider/kube/outcome.js";
-import type { RotationSet } from "../../../../../provider/pki/rotation.js";
+import { failed, ok } from "../../../../../provider/clients/kube/outcome.js";
+import type { RotationSet } from "../../../../../provider/clients/pki/rotation.js";
+import type { Facts, TrustFacts } from "../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { honestPki } from "../../../../../provider/resources/pki/resource.js";
 import { accessFrom } from "../../../../../provider/resources/shared/access.js";
 import { clusterFacts } from "../../../../../provider/resources/shared/session.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import type { Context, Private } from "../../../../../provider/terraform/framework/resource.js";
 import { isUnknown, type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
-import { healthy } from "../../../../support/facts.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { healthy } from "../../../../support/fixtures/facts.js";
 
 const base = { cluster: "demo", endpoint: "https://127.0.0.1:1" };
 const step = (state: string, number = 1) => ({ ...base, rotation: { number, state } });

@@ -7,10 +7,10 @@ import { honestPki } from "../../../../../provider/resources/pki/resource.js";
 import type { Diagnostic } from "../../../../../provider/terraform/framework/diagnostic.js";
 import { proposePlan, replacedBy } from "../../../../../provider/terraform/framework/plan.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testClock } from "../../../../support/clock.js";
-import { testContext } from "../../../../support/context.js";
-import { openWorld } from "../../../../support/open-world.js";
-import { createServer as serverCertificate } from "../../../../support/stand-in/certificates.js";
+import { createServer as serverCertificate } from "../../../../support/fakes/kube/certificates.js";
+import { testContext } from "../../../../support/fixtures/context.js";
+import { testClock } from "../../../../support/harness/clock.js";
+import { openWorld } from "../../../../support/harness/open-world.js";
 
 // bootstrap is noticed by a TLS handshake
 openWorld("sockets");

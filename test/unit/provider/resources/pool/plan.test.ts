@@ -1,7 +1,7 @@
 import { gunzipSync } from "node:zlib";
 import { beforeAll, describe, expect, it } from "vitest";
-import { userDataOf } from "../../../../../provider/cluster/pools/user-data.js";
-import { parseSpec } from "../../../../../provider/managed/input.js";
+import { userDataOf } from "../../../../../provider/cluster/autoscaling/user-data.js";
+import { parseSpec } from "../../../../../provider/composite/input.js";
 import { bootOf, documentOf, renderBootTemplate } from "../../../../../provider/resources/pool/input.js";
 import { planPool } from "../../../../../provider/resources/pool/plan.js";
 import { validatePool } from "../../../../../provider/resources/pool/validate.js";

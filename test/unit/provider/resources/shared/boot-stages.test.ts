@@ -1,11 +1,11 @@
 import { gzipSync } from "node:zlib";
 import { afterEach, expect, it, vi } from "vitest";
 import { systemClock } from "../../../../../provider/base/clock.js";
-import { currentStage } from "../../../../../provider/cluster/boot/stage.js";
-import { whileDelivering } from "../../../../../provider/cluster/membership/boot-delivery.js";
-import type { KubeClient } from "../../../../../provider/kube/client.js";
-import type { KubeObject } from "../../../../../provider/kube/object.js";
-import { failed, ok } from "../../../../../provider/kube/outcome.js";
+import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
+import type { KubeObject } from "../../../../../provider/clients/kube/object.js";
+import { failed, ok } from "../../../../../provider/clients/kube/outcome.js";
+import { currentStage } from "../../../../../provider/cluster/lifecycle/boot/stage.js";
+import { whileDelivering } from "../../../../../provider/cluster/lifecycle/membership/boot-delivery.js";
 import { stagesOf } from "../../../../../provider/resources/shared/boot-stages.js";
 
 afterEach(() => vi.useRealTimers());

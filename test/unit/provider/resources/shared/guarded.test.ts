@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { createAuthorities } from "../../../../../provider/pki/create.js";
+import { createAuthorities } from "../../../../../provider/clients/pki/create.js";
 import { loadProvider } from "../../../../../provider/provider.js";
 import { accessFrom } from "../../../../../provider/resources/shared/access.js";
 import { type ObjectValue, Unknown } from "../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../support/context.js";
+import { testContext } from "../../../../support/fixtures/context.js";
 
 const provider = await loadProvider();
 const all = [...provider.resources, ...provider.ephemeralResources];

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { defaultRolloutPolicy } from "../../../../../provider/fleet/waves.js";
 import { type Member, nextStep, plannerCluster } from "../../../../../provider/service/core/waves.js";
-import { defaultRolloutPolicy } from "../../../../../provider/waves/planner.js";
 
 const now = 1_000_000_000;
 const done = { state: "updated", finished_at: new Date(0), checks: 5 } as const;

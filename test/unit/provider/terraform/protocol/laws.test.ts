@@ -1,5 +1,5 @@
 // Terraform's two plan rules, on random schemas and configurations, over the wire: bytes in, bytes out, as Terraform does it. The checks
-// themselves are written down independently in test/support/core-laws.ts.
+// themselves are written down independently in test/support/checks/core-laws.ts.
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { equalOfType } from "../../../../../provider/terraform/framework/equal.js";
@@ -11,8 +11,8 @@ import { decodeObject, encodeDynamic } from "../../../../../provider/terraform/p
 import { providerService } from "../../../../../provider/terraform/protocol/messages.js";
 import { createServed } from "../../../../../provider/terraform/protocol/served.js";
 import { type Decoded, decode, encode } from "../../../../../provider/terraform/protocol/wire.js";
-import { arbitraryChange, arbitraryConfig, arbitrarySchema } from "../../../../support/arbitrary-schema.js";
-import { changeProblems, planProblems } from "../../../../support/core-laws.js";
+import { changeProblems, planProblems } from "../../../../support/checks/core-laws.js";
+import { arbitraryChange, arbitraryConfig, arbitrarySchema } from "../../../../support/fixtures/arbitrary-schema.js";
 
 /** What an apply makes of a plan: something in the place of each unknown that fits its type. */
 function settle(type: unknown, value: Value): Value {

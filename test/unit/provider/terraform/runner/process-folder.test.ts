@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { onPath } from "../../../../../provider/terraform/runner/find.js";
 import { processFolder } from "../../../../../provider/terraform/runner/process-folder.js";
-import { openWorld } from "../../../../support/open-world.js";
+import { openWorld } from "../../../../support/harness/open-world.js";
 
 // Real processes are inspected with the real lsof.
 openWorld("processes");

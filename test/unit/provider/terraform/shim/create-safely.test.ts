@@ -8,7 +8,7 @@ import { createExecutor } from "../../../../../provider/terraform/shim/executor.
 import type { Lookups, ObjectPlan } from "../../../../../provider/terraform/shim/instance-types.js";
 import { type Journal, openJournal } from "../../../../../provider/terraform/shim/journal.js";
 import { planObject } from "../../../../../provider/terraform/shim/object.js";
-import { type LosingCloud, losingCloud } from "../../../../support/losing-vendor.js";
+import { type LosingCloud, losingCloud } from "../../../../support/fakes/providers/losing-vendor.js";
 
 const type = "toy_thing";
 let dir = "";

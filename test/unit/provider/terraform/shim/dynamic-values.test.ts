@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { attributeAt } from "../../../../../provider/managed/resolve.js";
+import { attributeAt } from "../../../../../provider/composite/resolve.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
 import { stateJson } from "../../../../../provider/terraform/protocol/state-text.js";
 import { configWithTypes, withoutTypes, withTypes } from "../../../../../provider/terraform/shim/dynamic-values.js";

@@ -9,7 +9,7 @@ import type { Executor, Lookups, ObjectPlan, ObjectState } from "../../../../../
 import { type Journal, openJournal } from "../../../../../provider/terraform/shim/journal.js";
 import { planDestroy, planObject } from "../../../../../provider/terraform/shim/object.js";
 import { VendorLost } from "../../../../../provider/terraform/shim/vendor.js";
-import { type LosingCloud, type Loss, lateMs, losingCloud } from "../../../../support/losing-vendor.js";
+import { type LosingCloud, type Loss, lateMs, losingCloud } from "../../../../support/fakes/providers/losing-vendor.js";
 
 const type = "toy_thing";
 const address = "machine.a";

@@ -8,7 +8,7 @@ import { type Vendor, VendorLost, VendorProblem } from "../../../../../provider/
 import { vendorEnv } from "../../../../../provider/terraform/shim/vendor-env.js";
 import { parseHandshake } from "../../../../../provider/terraform/shim/vendor-handshake.js";
 import { compareVersions } from "../../../../../provider/terraform/shim/vendor-version.js";
-import { testClock } from "../../../../support/clock.js";
+import { testClock } from "../../../../support/harness/clock.js";
 
 describe("handshake line", () => {
   it("is read, with and without the multiplex field", () => {

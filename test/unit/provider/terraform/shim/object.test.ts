@@ -14,8 +14,8 @@ import {
 } from "../../../../../provider/terraform/shim/object.js";
 import { loadObject, storeObject } from "../../../../../provider/terraform/shim/stored.js";
 import type { Vendor } from "../../../../../provider/terraform/shim/vendor.js";
-import { inProcessVendor } from "../../../../support/in-process-vendor.js";
-import { toyProvider } from "../../../../support/toy-provider.js";
+import { inProcessVendor } from "../../../../support/fakes/providers/in-process-vendor.js";
+import { toyProvider } from "../../../../support/fakes/providers/toy-provider.js";
 
 const type = "toy_thing";
 const silent = (): undefined => undefined;

@@ -7,8 +7,8 @@ import { decodeValue } from "../../../../../provider/terraform/protocol/decode-v
 import { normalizeBlocks } from "../../../../../provider/terraform/shim/normalize.js";
 import { proposedNew } from "../../../../../provider/terraform/shim/proposed.js";
 import { blockType } from "../../../../../provider/terraform/shim/schema.js";
-import { type OracleAnswer, questionDigest } from "../../../../support/proposal-oracle.js";
-import { vendorCase } from "../../../../support/vendor-cases.js";
+import { vendorCase } from "../../../../support/fixtures/vendor-cases.js";
+import { type OracleAnswer, questionDigest } from "../../../../support/programs/proposal-oracle.js";
 
 type Recorded = OracleAnswer & { readonly seed: number; readonly question: string };
 const recorded = readFileSync(new URL("./proposed.recorded.jsonl", import.meta.url), "utf8")

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { hasProc } from "../../../../../provider/base/process-identity.js";
 import { launchVendor } from "../../../../../provider/terraform/shim/launch.js";
 import { makeSocketDir, sweepSocketDirs } from "../../../../../provider/terraform/shim/socket-dir.js";
-import { openWorld } from "../../../../support/open-world.js";
+import { openWorld } from "../../../../support/harness/open-world.js";
 
 openWorld("processes");
 

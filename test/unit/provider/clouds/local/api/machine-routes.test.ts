@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { machineRoutes } from "../../../../../../provider/clouds/local/api/machine-routes.js";
 import type { ApiConfig } from "../../../../../../provider/clouds/local/api/protocol.js";
-import { fakeEngine } from "../../../../../support/fake-engine.js";
+import { fakeEngine } from "../../../../../support/fakes/docker/engine.js";
 
 const label = (name: string): string => `honest-paas.dev/${name}`;
 const container = (id: string, name: string, more: object = {}) => ({

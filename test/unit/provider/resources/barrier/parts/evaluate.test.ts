@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import type { CoreInput } from "../../../../../../provider/cluster/core/parts.js";
-import type { KubeObject } from "../../../../../../provider/kube/object.js";
+import type { KubeObject } from "../../../../../../provider/clients/kube/object.js";
+import type { CoreInput } from "../../../../../../provider/cluster/components/parts.js";
 import { hasUnknownPart, partFingerprints, partsToInstall } from "../../../../../../provider/resources/barrier/parts/evaluate.js";
 import type { SystemPart } from "../../../../../../provider/resources/barrier/parts/part.js";
 import { type ObjectValue, unknown } from "../../../../../../provider/terraform/framework/value.js";
-import { testContext } from "../../../../../support/context.js";
+import { testContext } from "../../../../../support/fixtures/context.js";
 
 const part: SystemPart = {
   name: "sample",

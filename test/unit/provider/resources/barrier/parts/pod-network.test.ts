@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { type ObjectValue, unknown } from "../../../../../../provider/terraform/framework/value.js";
-import { barrierConfig, planBarrier } from "../../../../../support/barrier.js";
+import { barrierConfig, planBarrier } from "../../../../../support/fixtures/barrier.js";
 
 const ready = (over: ObjectValue): ObjectValue => ({ ...barrierConfig(over), complete: true });
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { PartPlan } from "../../../../../../provider/resources/barrier/parts/part.js";
 import { workloadIdentity } from "../../../../../../provider/resources/barrier/parts/workload-identity.js";
 import { type ObjectValue, unknown, type Value } from "../../../../../../provider/terraform/framework/value.js";
-import { objectsOfPart } from "../../../../../support/barrier-parts.js";
+import { objectsOfPart } from "../../../../../support/fixtures/barrier-parts.js";
 
 const a = "https://a.example.com";
 const b = "https://b.example.com";

@@ -1,0 +1,12 @@
+// Hetzner Cloud.
+import type { Cloud } from "../shared/cloud.js";
+import { thisHost } from "../shared/http.js";
+import { hcloudControllers } from "./controllers.js";
+import { hcloud as lookups } from "./lookups.js";
+import { hcloudMachines } from "./machines.js";
+
+export const hcloud: Cloud = {
+  lookups,
+  machines: (access, caller) => hcloudMachines(access, caller, thisHost),
+  controllers: hcloudControllers,
+};

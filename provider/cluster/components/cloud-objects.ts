@@ -1,0 +1,101 @@
+// What Kubernetes has created in the cloud: the load balancers of Services and the disks of PersistentVolumes.
+
+import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
+import type { KubeObject } from "../../clients/kube/object.js";
+import { type Outcome, ok } from "../../clients/kube/outcome.js";
+import { localDriver } from "../../clouds/local/api/protocol.js";
+
+export interface CloudBalancer {
+  /** "namespace/name" */
+  readonly service: string;
+  /** An IP address or a host name; null while the Service has none. */
+  readonly address: string | null;
+}
+
+export interface CloudVolume {
+  /** The PersistentVolume. */
+  readonly name: string;
+  readonly driver: string;
+  /** The cloud's ID of the disk. */
+  readonly id: string;
+  /** "namespace/name"; null if it was never claimed. */
+  readonly claim: string | null;
+  /** A Kubernetes quantity, such as "10Gi". */
+  readonly size: string;
+  readonly phase: string;
+}
+
+interface CloudNames {
+  readonly driver: string;
+  /** How to find in the cloud what its controllers have created. */
+  readonly balancers: (cluster: string) => string;
+  readonly volumes: (cluster: string) => string;
+}
+
+const ec2: CloudNames = {
+  driver: "ebs.csi.aws.com",
+  balancers: (cluster) => `load balancers, target groups and security groups with the tag kubernetes.io/cluster/${cluster}`,
+  volumes: (cluster) => `volumes with the tag kubernetes.io/cluster/${cluster}`,
+};
+
+export const cloudNames: Readonly<Record<string, CloudNames>> = {
+  aws: ec2,
+  k2: ec2,
+  openstack: {
+    driver: "cinder.csi.openstack.org",
+    balancers: (cluster) => `load balancers whose names start with kube_service_${cluster}_, and their floating IPs`,
+    volumes: (cluster) => `volumes with the property cinder.csi.openstack.org/cluster=${cluster}`,
+  },
+  hcloud: {
+    driver: "csi.hetzner.cloud",
+    balancers: () => "load balancers with the label hcloud-ccm/service-uid",
+    volumes: (cluster) => `volumes with the labels managed-by=csi-driver and honest-paas/cluster=${cluster}`,
+  },
+  local: {
+    driver: localDriver,
+    balancers: (cluster) => `containers whose names start with ${cluster}.lb.`,
+    volumes: (cluster) => `Docker volumes whose names start with ${cluster}.disk.csi.`,
+  },
+};
+
+interface Service extends KubeObject {
+  readonly spec?: { readonly type?: string; readonly loadBalancerClass?: string };
+  readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string; readonly hostname?: string }[] } };
+}
+
+interface Volume extends KubeObject {
+  readonly spec?: {
+    readonly csi?: { readonly driver: string; readonly volumeHandle: string };
+    readonly claimRef?: { readonly namespace?: string; readonly name?: string };
+    readonly capacity?: { readonly storage?: string };
+  };
+  readonly status?: { readonly phase?: string };
+}
+
+/** The Services that are the cloud controller's to serve: one with a loadBalancerClass belongs to another controller. */
+export async function listBalancers(client: KubeClient, call: CallOptions): Promise<Outcome<readonly CloudBalancer[]>> {
+  const listed = await client.list("v1", "Service", { ...call, fieldSelector: "spec.type=LoadBalancer" });
+  if (!listed.ok) return listed;
+  const services = (listed.value as readonly Service[]).filter(({ spec }) => spec?.type === "LoadBalancer" && !spec.loadBalancerClass);
+  return ok(
+    services.map(({ metadata, status }) => {
+      const [ingress] = status?.loadBalancer?.ingress ?? [];
+      return { service: `${metadata.namespace}/${metadata.name}`, address: ingress?.hostname ?? ingress?.ip ?? null };
+    }),
+  );
+}
+
+/** The volumes of all CSI drivers. */
+export async function listVolumes(client: KubeClient, call: CallOptions): Promise<Outcome<readonly CloudVolume[]>> {
+  const listed = await client.list("v1", "PersistentVolume", call);
+  if (!listed.ok) return listed;
+  return ok(
+    (listed.value as readonly Volume[]).flatMap(({ metadata: { name }, spec: { csi, claimRef, capacity } = {}, status }) => {
+      if (!csi) return [];
+      const claim = claimRef ? `${claimRef.namespace}/${claimRef.name}` : null;
+      return [{ name, driver: csi.driver, id: csi.volumeHandle, claim, size: capacity?.storage ?? "", phase: status?.phase ?? "" }];
+    }),
+  );
+}
+
+export const describeVolume = ({ id, size, claim, name }: CloudVolume): string => `${id} (${size}, ${claim ? `claim ${claim}` : name})`;

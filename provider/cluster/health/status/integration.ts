@@ -1,0 +1,132 @@
+// The managers of a cluster, and its load balancers and volumes, for status and doctor.
+import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { managerLabel, managerLeaseKey, managerReport } from "../../../clients/kube/manager.js";
+import { type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
+import type { State } from "../../../terraform/runner/state.js";
+import { type CloudBalancer, type CloudVolume, cloudNames, listBalancers, listVolumes } from "../../components/cloud-objects.js";
+import { record } from "../../lifecycle/facts/node-status.js";
+import type { Facts } from "../../lifecycle/rollout/facts.js";
+import { oldProviderIdsText, withOldProviderId } from "../../lifecycle/rollout/provider-ids.js";
+import { table } from "./format.js";
+import type { Problem } from "./problem.js";
+
+export interface ManagerStatus {
+  /** The Deployment in kube-system. */
+  readonly name: string;
+  /** The pod that holds the Lease; null if none does. */
+  readonly leader: string | null;
+  readonly rss_bytes: number | null;
+  /** What its controllers could not do in their last pass. */
+  readonly problems: readonly string[];
+}
+
+export interface IntegrationStatus {
+  readonly cloud: string;
+  readonly load_balancers: readonly CloudBalancer[];
+  readonly volumes: readonly CloudVolume[];
+  /** Claims, as "namespace/name", that wait for the cloud's driver and not merely for their first pod. */
+  readonly pending_claims: readonly string[];
+  /** Workers whose provider ID starts with honest://. */
+  readonly old_provider_ids: readonly string[];
+}
+
+export interface CloudStatus {
+  readonly managers: readonly ManagerStatus[];
+  /** null without cloud_integration. */
+  readonly cloud_integration: IntegrationStatus | null;
+}
+
+export const noCloudStatus: CloudStatus = { managers: [], cloud_integration: null };
+
+async function readManagers(client: KubeClient, call: CallOptions): Promise<readonly ManagerStatus[]> {
+  const deployments = await client.list("apps/v1", "Deployment", { ...call, namespace: systemNamespace, labelSelector: managerLabel });
+  const names = (deployments.ok ? deployments.value : []).flatMap(({ metadata }) => metadata.labels?.[managerLabel] ?? []);
+  const read = async (name: string): Promise<readonly ManagerStatus[]> => {
+    const lease = await client.get(managerLeaseKey(name), call);
+    if (!lease.ok) return [];
+    const { leader, rssBytes, problems } = managerReport(lease.value, client.now());
+    return [{ name, leader, rss_bytes: leader ? rssBytes : null, problems: leader ? [...new Set(Object.values(problems).flat())] : [] }];
+  };
+  return (await Promise.all(names.map(read))).flat();
+}
+
+const waitsFor = (driver: string | undefined) => (claim: KubeObject) =>
+  record(claim.status).phase === "Pending" && claim.metadata.annotations?.["volume.kubernetes.io/storage-provisioner"] === driver;
+
+async function readIntegration(
+  client: KubeClient,
+  stored: unknown,
+  nodes: Facts["nodes"],
+  call: CallOptions,
+): Promise<IntegrationStatus | null> {
+  const { cloud, load_balancers } = record(stored);
+  if (typeof cloud !== "string") return null;
+  const [balancers, volumes, claims] = await Promise.all([
+    listBalancers(client, call),
+    listVolumes(client, call),
+    client.list("v1", "PersistentVolumeClaim", call),
+  ]);
+  const driver = cloudNames[cloud]?.driver;
+  return {
+    cloud,
+    load_balancers: balancers.ok && load_balancers !== false ? balancers.value : [],
+    volumes: volumes.ok ? volumes.value.filter((volume) => volume.driver === driver) : [],
+    pending_claims: (claims.ok ? claims.value : [])
+      .filter(waitsFor(driver))
+      .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+    old_provider_ids: withOldProviderId(nodes),
+  };
+}
+
+/** A list that fails is left empty, so that the rest of the report still appears. */
+export async function readCloudStatus(
+  client: KubeClient,
+  state: State,
+  cluster: string,
+  nodes: Facts["nodes"],
+  signal: AbortSignal,
+): Promise<CloudStatus> {
+  const barrier = state.resources
+    .filter(({ mode, type }) => mode === "managed" && type === "honest_barrier")
+    .flatMap(({ instances }) => instances)
+    .find(({ attributes }) => attributes?.cluster === cluster);
+  const [managers, cloud_integration] = await Promise.all([
+    readManagers(client, { signal }),
+    readIntegration(client, barrier?.attributes?.cloud_integration, nodes, { signal }),
+  ]);
+  return { managers, cloud_integration };
+}
+
+/** A Service or claim that waits is only a note: a cloud needs minutes for a load balancer. */
+export function cloudProblems({ managers, cloud_integration: found }: CloudStatus): readonly Problem[] {
+  const problems = managers.flatMap(({ name, leader, problems }) =>
+    leader === null ? [`No replica of ${name} is running. Run honest-paas doctor.`] : problems.map((text) => `${name}: ${text}.`),
+  );
+  const notes = found && [
+    ...found.load_balancers.flatMap(({ service, address }) => (address === null ? [`Service ${service} has no address yet.`] : [])),
+    ...found.pending_claims.map((claim) => `PersistentVolumeClaim ${claim} has no volume yet.`),
+    ...(found.old_provider_ids.length > 0 ? [oldProviderIdsText(found.old_provider_ids, found.cloud)] : []),
+  ];
+  return [
+    ...problems.map((text) => ({ severity: "problem", text }) as const),
+    ...(notes ?? []).map((text) => ({ severity: "note", text }) as const),
+  ];
+}
+
+const tableOf = (head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] =>
+  rows.length === 0 ? [] : table(head, rows);
+
+export const cloudTables = ({ managers, cloud_integration: found }: CloudStatus): readonly (readonly string[])[] => [
+  tableOf(
+    ["MANAGER", "LEADER", "MEMORY"],
+    managers.map(({ name, leader, rss_bytes }) => [name, leader ?? "none", rss_bytes === null ? "-" : `${Math.round(rss_bytes / 1e6)} MB`]),
+  ),
+  tableOf(
+    ["LOAD BALANCER", "ADDRESS"],
+    (found?.load_balancers ?? []).map(({ service, address }) => [service, address ?? "pending"]),
+  ),
+  tableOf(
+    ["VOLUME", "SIZE", "CLAIM", "PHASE"],
+    (found?.volumes ?? []).map(({ id, size, claim, phase }) => [id, size, claim ?? "-", phase]),
+  ),
+];

@@ -1,0 +1,141 @@
+// Reads how a kubeadm cluster is set up. The flags come from the static pods, because kubeadm's ConfigMap misses edits of the manifests.
+import { parse } from "yaml";
+import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { markerFrom, markerKey } from "../../../clients/kube/marker.js";
+import { configMap, type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
+import { type Outcome, ok } from "../../../clients/kube/outcome.js";
+import { isControlPlane, kubeletVersion, record, string } from "../../lifecycle/facts/node-status.js";
+
+export const components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"] as const;
+export type Component = (typeof components)[number];
+
+export interface StaticPod {
+  readonly component: Component;
+  readonly node: string;
+  readonly ready: boolean;
+  /** The image's tag without "v" and suffix: "1.36.3". */
+  readonly version: string;
+  readonly flags: Readonly<Record<string, string>>;
+}
+
+export interface SurveyedNode {
+  readonly name: string;
+  readonly controlPlane: boolean;
+  readonly ready: boolean;
+  readonly version: string;
+  readonly addresses: readonly string[];
+}
+
+export interface Survey {
+  /** kubeadm's ClusterConfiguration; null if the cluster has none. */
+  readonly kubeadm: { readonly endpoint: string | null; readonly certNames: readonly string[]; readonly dnsDomain: string } | null;
+  /** The uid of the honest_pki that manages the cluster already. */
+  readonly managedBy: string | null;
+  readonly nodes: readonly SurveyedNode[];
+  readonly staticPods: readonly StaticPod[];
+  /** The keys that verify the cluster's service account tokens, by key ID. */
+  readonly tokenKeys: readonly string[];
+  readonly corefile: string | null;
+  /** null if the cluster has no kube-proxy. */
+  readonly proxyMode: string | null;
+  readonly kubeletsHaveSignedCertificates: boolean;
+  /** "namespace/name" of pods that no controller would recreate. */
+  readonly barePods: readonly string[];
+  /** PersistentVolumes whose data is on one node. */
+  readonly localVolumes: readonly string[];
+}
+
+const list = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+const isReady = ({ status }: KubeObject): boolean =>
+  list(record(status).conditions).some((one) => record(one).type === "Ready" && record(one).status === "True");
+const versionIn = (text: string | null): string => /(\d+\.\d+\.\d+)[^:]*$/.exec((text ?? "").split("@")[0] ?? "")?.[1] ?? "unknown";
+
+/** A repeated flag's values are joined by commas, as Kubernetes reads its list flags. */
+function flagsIn(words: readonly string[]): Readonly<Record<string, string>> {
+  const flags = new Map<string, string>();
+  for (const [n, word] of words.entries()) {
+    const [, name, inline] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+    if (name === undefined) continue;
+    const next = words[n + 1];
+    const value = inline ?? (next === undefined || next.startsWith("-") ? "true" : next);
+    flags.set(name, flags.has(name) ? `${flags.get(name)},${value}` : value);
+  }
+  return Object.fromEntries(flags);
+}
+
+function staticPod(pod: KubeObject): readonly StaticPod[] {
+  const component = components.find((name) => name === pod.metadata.labels?.component);
+  if (component === undefined || pod.metadata.namespace !== systemNamespace || pod.metadata.labels?.tier !== "control-plane") return [];
+  const container = record(list(record(pod.spec).containers)[0]);
+  const flags = flagsIn([...list(container.command), ...list(container.args)].map(String));
+  return [{ component, node: String(record(pod.spec).nodeName), ready: isReady(pod), version: versionIn(string(container.image)), flags }];
+}
+
+const surveyedNode = (node: KubeObject): SurveyedNode => ({
+  name: node.metadata.name,
+  controlPlane: isControlPlane(node),
+  ready: isReady(node),
+  version: versionIn(kubeletVersion(node)),
+  addresses: list(record(node.status).addresses).flatMap((one) => (record(one).type === "InternalIP" ? String(record(one).address) : [])),
+});
+
+/** null if the ConfigMap or its key is missing, or is not YAML. */
+function document(object: KubeObject | undefined, key: string): Readonly<Record<string, unknown>> | null {
+  const text = string(record(object?.data)[key]);
+  try {
+    return text === null ? null : record(parse(text));
+  } catch {
+    return null;
+  }
+}
+
+const isBare = ({ metadata, status }: KubeObject): boolean =>
+  (metadata.ownerReferences ?? []).length === 0 && !["Succeeded", "Failed"].includes(String(record(status).phase));
+
+export async function survey(client: KubeClient, call: CallOptions): Promise<Outcome<Survey>> {
+  const slow = { ...call, timeoutMs: 60_000 };
+  const nodes = await client.list("v1", "Node", slow);
+  if (!nodes.ok) return nodes;
+  const pods = await client.list("v1", "Pod", slow);
+  if (!pods.ok) return pods;
+  const volumes = await client.list("v1", "PersistentVolume", slow);
+  if (!volumes.ok) return volumes;
+  const jwks = await client.raw("/openid/v1/jwks", call);
+  const maps = new Map<string, KubeObject | undefined>();
+  for (const name of ["kubeadm-config", "kubelet-config", "kube-proxy", "coredns", markerKey.name]) {
+    const found = await client.get(configMap(name), call);
+    if (!found.ok) return found;
+    maps.set(name, found.value);
+  }
+  const cluster = document(maps.get("kubeadm-config"), "ClusterConfiguration");
+  const proxy = document(maps.get("kube-proxy"), "config.conf");
+  return ok({
+    kubeadm: cluster && {
+      endpoint: string(cluster.controlPlaneEndpoint),
+      certNames: list(record(cluster.apiServer).certSANs).map(String),
+      dnsDomain: string(record(cluster.networking).dnsDomain) ?? "cluster.local",
+    },
+    managedBy: markerFrom(maps.get(markerKey.name)).uid,
+    nodes: nodes.value.map(surveyedNode),
+    staticPods: pods.value.flatMap(staticPod),
+    // An API server whose issuer is not an HTTPS URL serves no keys.
+    tokenKeys: jwks.ok ? list(record(JSON.parse(jwks.value)).keys).map((key) => String(record(key).kid)) : [],
+    corefile: string(record(maps.get("coredns")?.data).Corefile),
+    proxyMode: proxy && (string(proxy.mode) ?? "iptables"),
+    kubeletsHaveSignedCertificates: document(maps.get("kubelet-config"), "kubelet")?.serverTLSBootstrap === true,
+    barePods: pods.value.filter(isBare).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+    localVolumes: volumes.value.filter(({ spec }) => record(spec).local || record(spec).hostPath).map(({ metadata }) => metadata.name),
+  });
+}
+
+/** The flags of the first pod of a component; empty if there is none. */
+export const flagsOf = ({ staticPods }: Survey, component: Component): Readonly<Record<string, string>> =>
+  staticPods.find((pod) => pod.component === component)?.flags ?? {};
+
+/** By node name; null for a member whose peer URL is not of the form that a migration expects. */
+export const etcdAddresses = ({ staticPods }: Survey): Readonly<Record<string, string | null>> =>
+  Object.fromEntries(
+    staticPods
+      .filter(({ component }) => component === "etcd")
+      .map(({ node, flags }) => [node, /^https:\/\/([\d.]+):2380$/.exec(flags["initial-advertise-peer-urls"] ?? "")?.[1] ?? null]),
+  );

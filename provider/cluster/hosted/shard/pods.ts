@@ -1,0 +1,24 @@
+// What the meter and the fleet commands read from the pods of members.
+import type { KubeObject } from "../../../clients/kube/object.js";
+
+type Statuses = readonly { readonly name: string; readonly ready: boolean }[];
+
+/** Empty while the pod is not scheduled. */
+export const nodeOf = (pod: KubeObject): string => (pod.spec as { readonly nodeName?: string }).nodeName ?? "";
+
+/** The API server's readiness probe asks /readyz, which fails without an etcd quorum. */
+export function serves(pod: KubeObject): boolean {
+  const status = (pod.status ?? {}) as { readonly containerStatuses?: Statuses; readonly initContainerStatuses?: Statuses };
+  const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
+  return containers.some(({ name, ready }) => name === "kube-apiserver" && ready);
+}
+
+export function groupBy(objects: readonly KubeObject[], keyOf: (object: KubeObject) => string): (key: string) => readonly KubeObject[] {
+  const groups = new Map<string, KubeObject[]>();
+  for (const object of objects) {
+    const group = groups.get(keyOf(object)) ?? [];
+    group.push(object);
+    groups.set(keyOf(object), group);
+  }
+  return (key) => groups.get(key) ?? [];
+}
