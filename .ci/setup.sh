@@ -63,7 +63,7 @@ open_tofu() {
   node --import tsx test/tools/open-tofu.ts
 }
 
-# QEMU, and what builds for arm64 on this host: docs/testing-vm.md
+# QEMU, and what builds for arm64 on this host: docs/internals/testing-vm.md
 emulators() {
   if ! command -v qemu-system-aarch64 >/dev/null; then
     local debian

@@ -1,4 +1,4 @@
-// npm run bench: measures, writes test/bench/results.json and docs/performance.md, and exits with 1 if a limit is exceeded.
+// npm run bench: measures, writes test/bench/results.json and docs/internals/performance.md, and exits with 1 if a limit is exceeded.
 import { loadavg } from "node:os";
 import { describeMachine } from "./machine.js";
 import { holds, limitsOf, type Results, readResults, type SectionName, sectionNames, sections, writeResults } from "./page.js";
@@ -6,7 +6,7 @@ import type { Section } from "./section.js";
 
 const usage = `npm run bench -- [SECTION...] [--rounds N] [--dry]
 
-Measures and writes test/bench/results.json and docs/performance.md; sections that are left out keep their figures there.
+Measures and writes test/bench/results.json and docs/internals/performance.md; sections that are left out keep their figures there.
 Ends with 1 when a limit does not hold. What it makes is removed again, also on ctrl-C.
 
 Sections, all of them by default: ${sectionNames.join(", ")}.

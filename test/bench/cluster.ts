@@ -201,7 +201,7 @@ two-replica Deployment through its Service name from a pod on another node.
 The baseline, \`test/bench/bare.sh\`, runs \`docker run\`, \`kubeadm init\`, \`kubectl apply\` and two parallel \`kubeadm join\` with a fixed token and no
 CA check. It has no Terraform, cloud-init, load balancer, etcd disk, etcd TLS, external CA, CSR approval or agent, and cannot be run twice.
 It reaches Ready nodes sooner than the demo and loses that lead in its last step: it does nothing about the
-[startup delays](bootstrap.md#startup-delays) of the first pods.
+[startup delays](../bootstrap.md#startup-delays) of the first pods.
 
 ${table(
   ["", "seconds"],
@@ -223,7 +223,7 @@ ${table(
   ["credential", "milliseconds"],
   [
     ["embedded key", word(data.kubectl.embedded, 0)],
-    ["plugin, from the [cache](guides/kubeconfig.md#credential-cache)", word(data.kubectl.cached, 0)],
+    ["plugin, from the [cache](../guides/kubeconfig.md#credential-cache)", word(data.kubectl.cached, 0)],
     ["plugin, cache switched off", word(data.kubectl.uncached, 0)],
   ],
 )}`,

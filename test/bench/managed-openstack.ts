@@ -212,7 +212,7 @@ export const managedOpenStack: Section<ManagedOpenStack> = {
   ],
 
   page: ({ resources, managed, plain, ratio }) =>
-    `${ratio.runs} pairs on the [test deployment](../test/openstack/README.md), with ${resources} cloud resources. \`terraform plan\` takes ${word(managed, 1, " s")}
+    `${ratio.runs} pairs on the [test deployment](../../test/openstack/README.md), with ${resources} cloud resources. \`terraform plan\` takes ${word(managed, 1, " s")}
 for \`honest_cluster\` with two groups, and ${word(plain, 1, " s")} for the same objects as plain resources. Both refresh every object;
 \`honest_cluster\` also reads the cluster's status from a fake Kubernetes API. It takes more CPU time on the client, and less in Keystone:
 it sends the first request to each service alone, so that each verifies the token once.`,

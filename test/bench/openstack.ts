@@ -99,7 +99,7 @@ export const openStack: Section<OpenStackApply> = {
   ],
 
   page: ({ resources, kit, plain, ratio }) =>
-    `${ratio.runs} pairs on the [test deployment](../test/openstack/README.md), with ${resources} cloud resources. \`terraform apply\` takes ${word(kit, 1, " s")}
+    `${ratio.runs} pairs on the [test deployment](../../test/openstack/README.md), with ${resources} cloud resources. \`terraform apply\` takes ${word(kit, 1, " s")}
 for the synthesized stack, and ${word(plain, 1, " s")} for the same cloud resources in plain Terraform. The nodes are fakes that are Ready in
 a second, so the difference is the cost of the \`honest_*\` resources and their ordering.`,
 };

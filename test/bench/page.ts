@@ -1,4 +1,4 @@
-// Writes test/bench/results.json and the generated part of docs/performance.md. Sections that did not run keep their last results.
+// Writes test/bench/results.json and the generated part of docs/internals/performance.md. Sections that did not run keep their last results.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -23,7 +23,7 @@ import { table } from "./table.js";
 import { userData } from "./user-data.js";
 
 const root = resolve(import.meta.dirname, "../..");
-export const pageFile = join(root, "docs/performance.md");
+export const pageFile = join(root, "docs/internals/performance.md");
 export const resultsFile = join(root, "test/bench/results.json");
 
 /** In the order in which they run: the quick ones first. */
@@ -91,7 +91,7 @@ const end = "<!-- written by npm run bench: end -->";
 export function withGenerated(page: string, generated: string): string {
   const from = page.indexOf(begin);
   const to = page.indexOf(end);
-  if (from < 0 || to < from) throw new Error(`docs/performance.md has no lines "${begin}" and "${end}" in this order`);
+  if (from < 0 || to < from) throw new Error(`docs/internals/performance.md has no lines "${begin}" and "${end}" in this order`);
   return `${page.slice(0, from + begin.length)}\n\n${generated}\n\n${page.slice(to)}`;
 }
 

@@ -67,7 +67,7 @@ export const refusals: Section<readonly Case[]> = {
   limits: (cases) => [...worst(cases, "cpu", "CPU time", 3), ...worst(cases, "memory", "peak memory", 2)],
 
   page: (cases) =>
-    `A CDKTF app whose spec is past the [limits](reference/limits.md) or full of mistakes, against one with a valid cluster of two nodes. The figures
+    `A CDKTF app whose spec is past the [limits](../reference/limits.md) or full of mistakes, against one with a valid cluster of two nodes. The figures
 cover the whole process, including loading CDKTF and building the input.
 
 ${table(

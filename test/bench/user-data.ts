@@ -89,7 +89,7 @@ export const userData: Section<UserDataSizes> = {
 
   page: ({ roles }) =>
     `Sizes vary by a few bytes with the generated keys. The smallest limit of any cloud is ${most} bytes before base64,
-of which ${spareBytes} are kept free. A boot stage that would not leave them is [delivered by the provider](bootstrap.md#how-the-boot-stage-reaches-a-machine).
+of which ${spareBytes} are kept free. A boot stage that would not leave them is [delivered by the provider](../bootstrap.md#how-the-boot-stage-reaches-a-machine).
 
 ${table(
   ["role", "all", "code alone", "boot document alone"],

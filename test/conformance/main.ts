@@ -1,4 +1,4 @@
-// npm run conformance: Kubernetes' conformance tests against a local cluster. See docs/conformance.md.
+// npm run conformance: Kubernetes' conformance tests against a local cluster. See docs/internals/conformance.md.
 
 import { UserError } from "../../provider/base/user-error.js";
 import type { Command, Io } from "../../provider/cli/command.js";
@@ -15,7 +15,7 @@ import { runConformance } from "./run.js";
 const command: Command = {
   name: "conformance",
   summary: "Builds Kubernetes' conformance tests and their images, and runs them against a local cluster of three nodes.",
-  details: ["Needs Linux, root, Docker, Go and mmdebstrap. Exits with 0 if every selected test has passed. See docs/conformance.md."],
+  details: ["Needs Linux, root, Docker, Go and mmdebstrap. Exits with 0 if every selected test has passed. See docs/internals/conformance.md."],
   flags,
   run(values, io) {
     const options = readOptions(values);

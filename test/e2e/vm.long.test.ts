@@ -1,4 +1,4 @@
-// A cluster on stock-like Debian under QEMU, from the OpenStack mapping's user-data and upstream's files: docs/testing-vm.md.
+// A cluster on stock-like Debian under QEMU, from the OpenStack mapping's user-data and upstream's files: docs/internals/testing-vm.md.
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";

@@ -1,4 +1,4 @@
-// For guests that a run with HONEST_VM_DIR has kept, or is still using: see docs/testing-vm.md.
+// For guests that a run with HONEST_VM_DIR has kept, or is still using: see docs/internals/testing-vm.md.
 import { join } from "node:path";
 import { Cloud } from "./cloud.js";
 import { runOverSerial } from "./shell.js";

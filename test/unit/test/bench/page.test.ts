@@ -4,7 +4,7 @@ import { stageTimes, stepTimes } from "../../../bench/cluster.js";
 import { figures, ratios, word } from "../../../bench/figures.js";
 import { limitsOf, pageFile, readResults, render, type SectionName, sectionNames, sections, withGenerated } from "../../../bench/page.js";
 
-describe("docs/performance.md", () => {
+describe("docs/internals/performance.md", () => {
   const results = readResults();
 
   it("is what the last run's figures render to", () => {
