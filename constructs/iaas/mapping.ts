@@ -1,6 +1,6 @@
 // The interface that each cloud implements: its limits and a translation for every kind of block. A new kind of block does not compile
-// until every mapping handles it. Mappings are pure and depend on neither CDKTF nor Terraform. docs/clouds/index.md explains how to write
-// one; test/unit/constructs/iaas/contract*.test.ts checks the guarantees that all of them give.
+// until every mapping handles it. Mappings are pure and depend on neither CDKTF nor Terraform. docs/internals/add-a-cloud.md explains how to
+// write one; test/unit/constructs/iaas/contract*.test.ts checks the guarantees that all of them give.
 import type { Block, BlockKind, BlockOf, Egress } from "../blueprint/block.js";
 import type { Blueprint, Member } from "../blueprint/blueprint.js";
 import type { MachinePool } from "../blueprint/pool.js";

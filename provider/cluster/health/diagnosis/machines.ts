@@ -135,7 +135,7 @@ function ofMarker({ name, marker }: MachineEvidence, { mirrors, now }: Evidence)
     ]);
   if (marker.stage === "preflight")
     return finding("machine", `The image of ${name} lacks programs that a node needs.`, [
-      "Use a stock Debian or Ubuntu cloud image, or install them with user_data_parts; docs/clouds/index.md lists them.",
+      "Use a stock Debian or Ubuntu cloud image, or install them with user_data_parts; docs/bootstrap.md lists them.",
     ]);
   if (marker.stage === "address")
     return finding("machine", `${name} has no address in the cluster's network.`, [
