@@ -56,8 +56,7 @@ ${rows.map(([what, most, unit]) => `| ${what} | ${formatCount(most)} | ${unit} |
 
 Many fields have a stricter format; see the [constructs reference](constructs.md). Each \`honest_node_group\` is checked by itself, so in HCL the
 sums over a cluster are not enforced. The [cloud](../clouds/index.md) also limits a machine's compressed user-data, which the plan checks.
-\`addNodeGroup\` builds each group as it is added, so it refuses a sum only after the work for the groups that fit. No real cluster has run near
-these limits.
+\`addNodeGroup\` builds each group as it is added, so it refuses a sum only after the work for the groups that fit.
 
 ## Errors
 

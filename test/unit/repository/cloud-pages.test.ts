@@ -1,4 +1,4 @@
-// The pages of clouds are read side by side: the same headings in the same order, a row for each in the support status table,
+// The pages of clouds are read side by side: the same headings in the same order, a row for each in the status page,
 // and the firewall as the mapping makes it.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -32,14 +32,13 @@ describe.each(Object.entries(pages))("the page of %s", (cloud, page) => {
     ]);
   });
 
-  it("states its test status before the first heading", () => {
-    expect(read(page).split("\n## ")[0]).toContain("**Test status.**");
+  it("links to its status before the first heading", () => {
+    expect(read(page).split("\n## ")[0]).toContain("(../status.md#clouds)");
   });
 
-  it("is linked from the list of clouds and has a row in the support status", () => {
-    const index = read("index");
-    expect(index).toContain(`(${page}.md)`);
-    const [, tried = ""] = index.split("## Support status");
+  it("is linked from the list of clouds and has a row in the status page", () => {
+    expect(read("index")).toContain(`(${page}.md)`);
+    const [, tried = ""] = read("../status").split("## Clouds");
     expect(tried.split("\n").filter((line) => line.startsWith(`| \`${cloud}\` |`))).toHaveLength(1);
   });
 });

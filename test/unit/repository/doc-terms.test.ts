@@ -34,6 +34,15 @@ it("uses standard terms in the README, the changelog, the docs and the examples"
   expect(checked.length).toBeGreaterThan(30);
 });
 
+it("reports test runs only in docs/status.md and the pages for contributors", () => {
+  const reportsRun =
+    /\b(ha(s|ve)\s+((not|never|only)\s+)?(been\s+tested|run\s+(on|only|against|in|with))|untested|tested\s+(only|against))\b/gi;
+  const userPages = pages.filter(({ path }) => /^(docs|examples)\//.test(path) && !/^docs\/(status\.md|internals|decisions)/.test(path));
+  const found = userPages.flatMap(({ path, text }) => [...withoutCode(text).matchAll(reportsRun)].map(([words]) => `${path}: ${words}`));
+  expect(found).toEqual([]);
+  expect(userPages.length).toBeGreaterThan(70);
+});
+
 it.each([
   ["The cluster is Born.", ['"Born": write bootstrap']],
   ["It has no way\nout.", ['"way\nout": write egress']],
