@@ -1,11 +1,10 @@
 // Adds the honest_spec data sources, which validate what synth could not: the values of references.
 import { type Args, present, type VendorResource } from "../iaas/resource.js";
 import { withoutShards } from "../spec/hosted.js";
+import type { Json } from "../spec/json.js";
 import { poolName } from "../spec/original-name.js";
 import { computed, holdsReference, isReference } from "../spec/reference.js";
 import { secretFields } from "../spec/secrets.js";
-
-type Json = Readonly<Record<string, unknown>>;
 
 const pointerOf = (path: readonly (string | number)[]): string =>
   path.map((part) => `/${String(part).replaceAll("~", "~0").replaceAll("/", "~1")}`).join("");

@@ -2,6 +2,7 @@
 
 import { Token, Tokenization } from "cdktf";
 import { fromCamel } from "../spec/casing.js";
+import type { Json } from "../spec/json.js";
 import { whyKnown } from "../spec/known-fields.js";
 import type { Problem } from "../spec/problem.js";
 import { hasReference, isListMark, isMapMark, markOf, referenceOf, type Shape } from "../spec/reference.js";
@@ -9,7 +10,6 @@ import { clusterSchema, isMap, memberOf, type SchemaNode } from "../spec/schema.
 import { secretFields } from "../spec/secrets.js";
 import { respelled } from "./respell.js";
 
-type Json = Readonly<Record<string, unknown>>;
 type Path = Problem["path"];
 
 const stringToken = String.raw`\$\{TfToken\[[\w:.-]+\]\}`;

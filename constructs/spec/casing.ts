@@ -1,13 +1,11 @@
 // Converts between the schema's snake_case and TypeScript's camelCase. Only field names are converted: labels, flags and node group names
 // stay as the user wrote them.
 import { fieldNames, mapNames, rewriteFields } from "./field-names.js";
+import { isRecord } from "./json.js";
 import type { Problem } from "./problem.js";
 import { clusterSchema, follow, isMap, memberOf, type SchemaNode } from "./schema.js";
 
 const camelOf = (name: string): string => name.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** How fromCamel() renames a field that was written in snake_case, so that parse() does not know it. */
 const snakeCaseMark = /^(\w+) \(write (\w+)\)$/;
@@ -15,7 +13,7 @@ const snakeCaseMark = /^(\w+) \(write (\w+)\)$/;
 /** Converts camelCase field names to snake_case. Unknown names stay, so that parse() rejects them. */
 export function fromCamel(value: unknown, node: SchemaNode = clusterSchema): unknown {
   if (Array.isArray(value)) return value.map((item) => (node.items ? fromCamel(item, follow(node.items)) : item));
-  if (!isObject(value)) return value;
+  if (!isRecord(value)) return value;
   if (isMap(node)) return mapEntries(value, (key, item) => [key, fromCamel(item, memberOf(node, key))]);
   const names = new Map(Object.keys(node.properties ?? {}).map((name) => [camelOf(name), name]));
   return mapEntries(value, (key, item) => {
@@ -29,7 +27,7 @@ export function fromCamel(value: unknown, node: SchemaNode = clusterSchema): unk
 /** Converts snake_case field names to camelCase. */
 export function toCamel(value: unknown, node: SchemaNode = clusterSchema): unknown {
   if (Array.isArray(value)) return value.map((item) => (node.items ? toCamel(item, follow(node.items)) : item));
-  if (!isObject(value)) return value;
+  if (!isRecord(value)) return value;
   const own = (key: string): boolean => !isMap(node) && Object.hasOwn(node.properties ?? {}, key);
   return mapEntries(value, (key, item) => [own(key) ? camelOf(key) : key, toCamel(item, memberOf(node, key) ?? {})]);
 }

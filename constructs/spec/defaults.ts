@@ -4,11 +4,10 @@
 import { createHash } from "node:crypto";
 import { formatDuration, toSeconds } from "./duration.js";
 import type { ClusterInput, ClusterSpec, NodeGroupInput } from "./gen/spec.js";
+import type { Json } from "./json.js";
 import { computed, hasReference } from "./reference.js";
 import { isAutoscaled } from "./rules/autoscaling.js";
 import { clusterSchema, follow, isMap, memberOf, type SchemaNode } from "./schema.js";
-
-type Json = Readonly<Record<string, unknown>>;
 
 /** Applies the schema's defaults. An omitted field without a default becomes null. */
 function filled(value: unknown, given: SchemaNode): unknown {

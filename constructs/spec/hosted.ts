@@ -1,5 +1,6 @@
 // Where a cluster's control plane runs. During a migration it runs in two places.
 import type { ClusterSpec, ShardHandleSpec } from "./gen/spec.js";
+import type { Json } from "./json.js";
 
 type ControlPlane = Pick<ClusterSpec["control_plane"], "mode" | "hosted" | "move">;
 
@@ -15,8 +16,6 @@ export function sourceShard({ mode, hosted, move }: ControlPlane): ShardHandleSp
   if (move?.from !== "hosted") return null;
   return mode === "hosted" ? move.shard : (hosted?.shard ?? null);
 }
-
-type Json = Readonly<Record<string, unknown>>;
 
 const noAccess = { endpoint: "https://unused.invalid", ca_bundle: "unused", client_ca_cert: "unused", client_ca_key: "unused" };
 const noGateway = { addresses: ["192.0.2.1"], cidr: "192.0.2.0/24", subnet_id: "unused", cluster: "unused-" };

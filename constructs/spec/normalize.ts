@@ -3,6 +3,7 @@
 import { canonicalCertificates } from "./content/pem.js";
 import { canonicalContent } from "./content/user-data.js";
 import { toSeconds } from "./duration.js";
+import type { Json } from "./json.js";
 import { hasReference } from "./reference.js";
 import { clusterSchema, isMap, memberOf, type SchemaNode } from "./schema.js";
 import * as spelling from "./spellings.js";
@@ -94,8 +95,6 @@ export const durationUnits: Readonly<Record<string, number>> = {
   ca_hours: 3_600,
   duration_hours: 3_600,
 };
-
-type Json = Readonly<Record<string, unknown>>;
 
 /** False for instances of classes, such as the provider's unknown values. */
 const isPlain = (value: unknown): value is Json =>

@@ -24,6 +24,22 @@ export const secretFields: readonly Problem["path"][] = [
   ["cloud_integration", "credentials", "token"],
 ];
 
+/** Addons are a map, and are checked by honest_addon. */
+const addonSecrets: readonly Problem["path"][] = [
+  ["addons", "*", "sensitive_values"],
+  ["addons", "*", "chart", "password"],
+];
+
+const allSecrets = [...secretFields, ...addonSecrets];
+
+/** The last names of these fields. An attribute with such a name is sensitive. */
+export const secretNames: readonly string[] = [...new Set(allSecrets.map((path) => String(path.at(-1))))];
+
+/** Whether a path has a secret's name, in a part of the spec that holds secrets. Elsewhere it may be a tag or a label. */
+export const isSecretPath = (path: readonly string[]): boolean =>
+  secretNames.includes(path.at(-1) ?? "") &&
+  allSecrets.some((secret) => secret[0] === path[0] && (secret[0] !== "control_plane" || secret[2] === path[2]));
+
 /** "${var.x}" anywhere, a whole "${…}", or a bare "var.x", "local.x", "module.x.y", "data.x.y.z" or "random_password.x.result". */
 const expressions = [
   /\$\{\s*[a-z][\w-]*[.(][^}]{1,200}\}/,

@@ -1,6 +1,7 @@
 // The interface of a CLI command. All input and output goes through Io, so that tests need no subprocess.
 // A command reports an expected problem by throwing UserError; any other exception is a bug and is shown with its stack.
 import { toSeconds } from "../../constructs/spec/duration.js";
+import type { Environment } from "../base/environment.js";
 import { UserError } from "../base/user-error.js";
 
 export interface Io {
@@ -8,7 +9,7 @@ export interface Io {
   readonly out: (text: string) => void;
   /** Writes a line of progress or a warning to standard error. */
   readonly say: (line: string) => void;
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   readonly cwd: string;
   /** Aborted by the first Ctrl-C. */
   readonly signal: AbortSignal;

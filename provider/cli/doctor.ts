@@ -1,6 +1,7 @@
 // honest-paas doctor: diagnoses a cluster, or checks this computer's prerequisites.
 
 import { resolve } from "node:path";
+import { messageOf } from "../base/error-message.js";
 import { UserError } from "../base/user-error.js";
 import { componentsOf, defaultVersion } from "../clients/mirror/versions.js";
 import { createEngine } from "../clouds/local/engine.js";
@@ -44,7 +45,7 @@ async function engineFinding(env: Io["env"]): Promise<Finding> {
     return {
       what: "engine",
       state: "missing",
-      text: `${(cause instanceof Error ? cause.message : String(cause)).replace(/\.$/, "")}; ${then}`,
+      text: `${messageOf(cause).replace(/\.$/, "")}; ${then}`,
     };
   } finally {
     await engine.close();

@@ -3,25 +3,10 @@
 import { hasWorkingController } from "../../constructs/spec/defaults.js";
 import { valueAt } from "../../constructs/spec/deferred.js";
 import { clusterSchema, follow, isMap, memberOf, type SchemaNode } from "../../constructs/spec/schema.js";
+import { secretNames } from "../../constructs/spec/secrets.js";
 import { type UnsupportedField, unsupportedFields } from "../../constructs/spec/unsupported-fields.js";
 import type { Attribute, AttributeType, ChangeEffect } from "../terraform/framework/schema.js";
 import { isUnknown, type ObjectValue } from "../terraform/framework/value.js";
-
-/** Attributes that hold credentials. They are marked sensitive. */
-export const secretNames: readonly string[] = [
-  "passphrase",
-  "access_key_id",
-  "secret_access_key",
-  "session_token",
-  "sensitive_values",
-  "password",
-  "application_credential_id",
-  "application_credential_secret",
-  "token",
-  "ca_bundle",
-  "client_ca_cert",
-  "client_ca_key",
-];
 
 type Attributes = Readonly<Record<string, Attribute>>;
 

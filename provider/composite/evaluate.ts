@@ -9,8 +9,8 @@ import { withDefaults } from "../../constructs/spec/defaults.js";
 import type { ClusterInput, ClusterSpec } from "../../constructs/spec/gen/spec.js";
 import { withoutShards } from "../../constructs/spec/hosted.js";
 import { poolName } from "../../constructs/spec/original-name.js";
+import type { Json } from "../base/json.js";
 import { outsideOf } from "./graph.js";
-import type { Json } from "./input.js";
 
 export interface Evaluated {
   readonly spec: ClusterSpec;

@@ -2,8 +2,8 @@
 // was created, and how many workers each zone has.
 import { countsPerZone, isPlacedExactly, type ZoneCounts } from "../../constructs/blueprint/spread.js";
 import type { NodeGroupSpec } from "../../constructs/spec/gen/spec.js";
+import type { Json } from "../base/json.js";
 import type { ObjectValue } from "../terraform/framework/value.js";
-import type { Json } from "./input.js";
 import { storedInventoryOf } from "./state/checkpoint.js";
 
 /** The ID is "CLUSTER:POOL", and stays when the group is renamed. */

@@ -1,4 +1,6 @@
 // Runs this provider's own resources in process, with the same calls in the same order as Terraform and the gRPC server.
+
+import { messageOf } from "../base/error-message.js";
 import { error } from "../terraform/framework/diagnostic.js";
 import { equalOfType } from "../terraform/framework/equal.js";
 import { proposePlan, replacedBy } from "../terraform/framework/plan.js";
@@ -19,7 +21,7 @@ export function inProcessVendor(resources: readonly Resource[], context: Context
     return found;
   };
   const bug = (what: string, cause: unknown) => {
-    const message = cause instanceof Error ? cause.message : String(cause);
+    const message = messageOf(cause);
     context.log("error", `${what}: ${cause instanceof Error ? (cause.stack ?? message) : message}`);
     return error(
       "provider-bug",

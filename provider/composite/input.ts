@@ -5,12 +5,12 @@ import type { ClusterSpec } from "../../constructs/spec/gen/spec.js";
 import { parse } from "../../constructs/spec/parse.js";
 import { type Problem, wordProblem } from "../../constructs/spec/problem.js";
 import { clusterSchema, isMap, memberOf, type SchemaNode } from "../../constructs/spec/schema.js";
+import type { Json } from "../base/json.js";
 import { type Diagnostic, error, warning } from "../terraform/framework/diagnostic.js";
 import type { Attribute } from "../terraform/framework/schema.js";
 import { BigDecimal, hasUnknown, isUnknown, type ObjectValue, type Value } from "../terraform/framework/value.js";
 import { inGroupResource } from "./group-problem.js";
 
-export type Json = Readonly<Record<string, unknown>>;
 type Path = NonNullable<Diagnostic["path"]>;
 
 /** Clouds that the managed resources support: the local cloud and every cloud with a Terraform provider. */

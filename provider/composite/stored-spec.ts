@@ -2,7 +2,8 @@
 // is refused today. The refresh and the checks against the next spec need none of them, and must still run when the user corrects it.
 import { mapMembers } from "../../constructs/spec/normalize.js";
 import type { Problem } from "../../constructs/spec/problem.js";
-import { type Json, type ParseResult, parseSpec } from "./input.js";
+import type { Json } from "../base/json.js";
+import { type ParseResult, parseSpec } from "./input.js";
 
 const isAboutContent = ({ code }: Problem): boolean => ["pem", "user_data", "timezone", "ssh_key"].includes(code.split(".")[0] ?? "");
 

@@ -5,9 +5,10 @@ import { parse } from "../../constructs/spec/parse.js";
 import type { Problem } from "../../constructs/spec/problem.js";
 import { markOf } from "../../constructs/spec/reference.js";
 import { clusterSchema, isMap, memberOf, type SchemaNode } from "../../constructs/spec/schema.js";
+import type { Json } from "../base/json.js";
 import { type Diagnostic, error, warning } from "../terraform/framework/diagnostic.js";
 import { isUnknown } from "../terraform/framework/value.js";
-import { type Json, type ParseResult, parseSpec } from "./input.js";
+import { type ParseResult, parseSpec } from "./input.js";
 
 type Path = Problem["path"];
 

@@ -1,5 +1,6 @@
 // Runs one controller: a pass after every change of what it watches, at its interval, and sooner after a problem.
 import type { Clock } from "../base/clock.js";
+import { messageOf } from "../base/error-message.js";
 import type { Controller } from "./feature.js";
 
 export interface LoopOptions {
@@ -27,7 +28,7 @@ export async function runController(controller: Controller, { clock, watch, repo
   });
   for (let failures = 0; !signal.aborted; ) {
     wake = new AbortController();
-    const problems = await controller.reconcile(signal).catch((cause: unknown) => [cause instanceof Error ? cause.message : String(cause)]);
+    const problems = await controller.reconcile(signal).catch((cause: unknown) => [messageOf(cause)]);
     if (signal.aborted) break;
     report(problems);
     failures = problems.length === 0 ? 0 : failures + 1;

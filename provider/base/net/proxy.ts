@@ -1,13 +1,14 @@
 // Selects the proxy for a connection from the environment. It follows Go's net/http, so that the provider and the CLI reach the same
 // hosts as kubectl and Terraform. undici's EnvHttpProxyAgent differs: it ignores CIDR ranges and sends HTTPS to HTTP_PROXY.
 import { BlockList, isIP, type Socket } from "node:net";
+import type { Environment } from "../environment.js";
 import { hostOf, portOf } from "./host-port.js";
 import { ProxyFailed } from "./proxy-failed.js";
 
 const schemes = ["http:", "https:", "socks5:", "socks5h:"];
 
 /** The proxy for a URL; undefined to connect directly. */
-export function proxyFor(url: URL, env: NodeJS.ProcessEnv = process.env): URL | undefined {
+export function proxyFor(url: URL, env: Environment = process.env): URL | undefined {
   const name = url.protocol === "https:" ? "HTTPS_PROXY" : "HTTP_PROXY";
   const value = (env[name] || env[name.toLowerCase()])?.trim();
   if (!value) return undefined;
@@ -44,7 +45,7 @@ function inRange(host: string, network: string, bits: number): boolean {
 }
 
 /** A connection to the URL's host through its proxy, for the `socket` option of tls.connect; undefined = connect directly. */
-export async function tunnelTo(url: URL, timeoutMs: number): Promise<Socket | undefined> {
-  const proxy = proxyFor(url);
+export async function tunnelTo(url: URL, timeoutMs: number, env?: Environment): Promise<Socket | undefined> {
+  const proxy = proxyFor(url, env);
   return proxy && (await import("./tunnel.js")).openTunnel(proxy, url, timeoutMs);
 }

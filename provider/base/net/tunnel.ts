@@ -28,7 +28,7 @@ async function negotiate(proxy: URL, target: URL, timeoutMs: number, handshake?:
   socket.on("error", () => undefined);
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, fail) => {
-    timer = setTimeout(() => fail(new Error(`no response within ${timeoutMs / 1000} s`)), timeoutMs);
+    timer = setTimeout(() => fail(Object.assign(new Error(`no response within ${timeoutMs / 1000} s`), { code: "ETIMEDOUT" })), timeoutMs);
   });
   try {
     await Promise.race([late, once(socket, secure ? "secureConnect" : "connect").then(() => handshake?.(socket))]);
@@ -38,6 +38,7 @@ async function negotiate(proxy: URL, target: URL, timeoutMs: number, handshake?:
     const { message, code } = cause as NodeJS.ErrnoException;
     throw new ProxyFailed(
       `proxy ${proxy.protocol}//${proxy.host} did not connect to ${target.host} (${message || code}). Check the proxy, or add ${hostOf(target)} to NO_PROXY`,
+      { cause },
     );
   } finally {
     clearTimeout(timer);

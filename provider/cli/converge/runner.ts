@@ -1,8 +1,8 @@
 // Runs Terraform for converge: in the user's stack, under the supervisor, always with a saved plan.
-import { execFile } from "node:child_process";
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import type { Environment } from "../../base/environment.js";
+import { outputOf } from "../../base/exec.js";
 import { withLock } from "../../base/lock.js";
 import { waitReasons } from "../../composite/wait-reason.js";
 import { terraformEnvironment } from "../../terraform/runner/environment.js";
@@ -10,8 +10,6 @@ import { awaitOrphan, type RunFiles, terraform } from "../../terraform/runner/te
 import { dataFolder } from "../../terraform/runner/workspace.js";
 import type { Planned, RunResult, TerraformRunner } from "./loop.js";
 import { type PlanJson, readPlan } from "./plan-view.js";
-
-const exec = promisify(execFile);
 
 /** Node agents report every 15 s, so a late report has arrived after this pause. */
 export const pauseMs = 20_000;
@@ -24,7 +22,7 @@ export interface Files extends RunFiles {
 }
 
 /** The files are in Terraform's data directory, which is specific to the stack and not committed. */
-export function filesOf(stack: string, env: Readonly<Record<string, string | undefined>>): Files {
+export function filesOf(stack: string, env: Environment): Files {
   const folder = join(dataFolder(stack, env), "honest-paas");
   const at = (name: string): string => join(folder, name);
   return {
@@ -42,7 +40,7 @@ export interface RunnerOptions {
   /** Path of terraform or tofu. */
   readonly program: string;
   readonly files: Files;
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   /** Extra arguments for every plan (variables). */
   readonly planArgs: readonly string[];
   readonly note: (text: string) => void;
@@ -112,12 +110,11 @@ export function createRunner(options: RunnerOptions): TerraformRunner {
   };
 
   async function showPlan(): Promise<PlanJson> {
-    const shown = await exec(program, ["show", "-json", files.plan], {
+    const shown = await outputOf(program, ["show", "-json", files.plan], {
       cwd: files.stack,
       env: terraformEnvironment(env, "user"),
-      maxBuffer: 1 << 30,
       signal: options.signal,
     });
-    return JSON.parse(shown.stdout) as PlanJson;
+    return JSON.parse(shown) as PlanJson;
   }
 }

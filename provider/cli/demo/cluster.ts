@@ -1,5 +1,6 @@
 // Waits for the demo's cluster through the Kubernetes API, with the credentials from the state.
 import { type Clock, systemClock } from "../../base/clock.js";
+import type { Environment } from "../../base/environment.js";
 import { UserError } from "../../base/user-error.js";
 import type { KubeClient } from "../../clients/kube/client.js";
 import type { KubeObject } from "../../clients/kube/object.js";
@@ -10,7 +11,7 @@ import { pullState } from "../state.js";
 import { describeNode, pressuresOf } from "./problems.js";
 import { nodeCount, type Settings } from "./settings.js";
 
-export async function openCluster(stack: string, name: string, env: Readonly<Record<string, string | undefined>>): Promise<KubeClient> {
+export async function openCluster(stack: string, name: string, env: Environment): Promise<KubeClient> {
   const access = chooseCluster(clustersIn(await pullState(stack, env)), name, stack);
   return clientOf(access);
 }

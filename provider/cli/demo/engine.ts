@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Clock, systemClock } from "../../base/clock.js";
+import type { Environment } from "../../base/environment.js";
 import { UserError } from "../../base/user-error.js";
 import { cacheRoot } from "../../clients/mirror/cache.js";
 import { createEngine, defaultHost, type Engine, type Probe } from "../../clouds/local/engine.js";
@@ -12,7 +13,7 @@ import { onPath } from "../../terraform/runner/find.js";
 import { type Host, installPackages, run } from "./host.js";
 
 export interface EngineOptions {
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   readonly host: Host;
   readonly note: (line: string) => void;
   readonly signal: AbortSignal;

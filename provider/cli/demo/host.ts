@@ -1,6 +1,7 @@
 // Installs missing packages and adjusts kernel limits on the host, where that is allowed.
-import { spawn } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { messageOf } from "../../base/error-message.js";
+import { execute, lastLines } from "../../base/exec.js";
 import { UserError } from "../../base/user-error.js";
 import { hostArchitecture } from "../../clients/mirror/artefact.js";
 import { buildTools, isInstalled } from "../../clients/mirror/tools.js";
@@ -23,29 +24,14 @@ export function hostOf(allowed: boolean, osRelease = readOsRelease(), uid = proc
 const readOsRelease = (): string => (existsSync("/etc/os-release") ? readFileSync("/etc/os-release", "utf8") : "");
 
 /** Runs a subprocess without showing its output. The error for a failure includes the last lines. */
-export function run(
+export async function run(
   program: string,
   args: readonly string[],
   signal: AbortSignal,
   env: Readonly<Record<string, string>> = {},
 ): Promise<void> {
-  return new Promise((done, fail) => {
-    const child = spawn(program, args, { env: { ...process.env, ...env }, stdio: ["ignore", "pipe", "pipe"], signal });
-    let tail = "";
-    const keep = (chunk: Buffer): void => {
-      tail = (tail + chunk).slice(-3000);
-    };
-    child.stdout.on("data", keep);
-    child.stderr.on("data", keep);
-    child.on("error", fail);
-    child.on("close", (code) =>
-      code === 0
-        ? done()
-        : fail(
-            new UserError(`${program} ${args.join(" ")} failed with exit code ${code}:\n${tail.trim().split("\n").slice(-8).join("\n")}`),
-          ),
-    );
-  });
+  const { status, stdout, stderr } = await execute(program, args, { env: { ...process.env, ...env }, signal });
+  if (status !== 0) throw new UserError(`${program} ${args.join(" ")} failed with exit code ${status}:\n${lastLines(stdout + stderr, 8)}`);
 }
 
 export async function installPackages(packages: readonly string[], note: (line: string) => void, signal: AbortSignal): Promise<void> {
@@ -92,7 +78,7 @@ export function raiseInotify(host: Host, note: (line: string) => void): void {
     writeFileSync(instancesFile, String(instancesWanted));
     note(`raised fs.inotify.max_user_instances from ${now} to ${instancesWanted}, which several machines need`);
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message : String(cause);
+    const why = messageOf(cause);
     note(
       `fs.inotify.max_user_instances is ${now}, which is enough for about four machines (not raised: ${why}); for more, run: ${command}`,
     );

@@ -1,5 +1,6 @@
 // The files of a demo, in .honest/demo of the current folder.
 import { join } from "node:path";
+import type { Environment } from "../../base/environment.js";
 
 export interface Layout {
   readonly folder: string;
@@ -19,7 +20,7 @@ export interface Layout {
 }
 
 /** HONEST_DEMO_NAME sets the cluster's name, so that demos in different folders can run side by side. */
-export function layoutOf(cwd: string, env: Readonly<Record<string, string | undefined>>): Layout {
+export function layoutOf(cwd: string, env: Environment): Layout {
   const folder = join(cwd, ".honest", "demo");
   const name = env.HONEST_DEMO_NAME || "demo";
   const output = join(folder, "cdktf.out");

@@ -1,6 +1,7 @@
 // Shows the state of each node while Terraform applies.
 import { readFile } from "node:fs/promises";
 import { type Clock, systemClock } from "../../base/clock.js";
+import { messageOf } from "../../base/error-message.js";
 import type { KubeClient } from "../../clients/kube/client.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { clustersIn } from "../../cluster/access/access.js";
@@ -80,7 +81,7 @@ export async function withNodeProgress<T>({ stage, phases, nodes, clock = system
         stage.node(name, phase ? labels[phase] : "deleted");
       }
     } catch (cause) {
-      if (!signal.aborted) stage.detail(`cannot read the state of the nodes: ${cause instanceof Error ? cause.message : String(cause)}`);
+      if (!signal.aborted) stage.detail(`cannot read the state of the nodes: ${messageOf(cause)}`);
     }
   };
   const stop = new AbortController();

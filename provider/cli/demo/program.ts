@@ -1,11 +1,12 @@
 // Finds Terraform or OpenTofu for the demo, or builds OpenTofu from its Go module.
 
+import type { Environment } from "../../base/environment.js";
 import { UserError } from "../../base/user-error.js";
 import { buildOpenTofu, openTofuVersion } from "../../clients/mirror/open-tofu.js";
 import { findTerraform, installHint, minimumVersion, onPath, type Program } from "../../terraform/runner/find.js";
 
 export async function ensureTerraform(
-  env: Readonly<Record<string, string | undefined>>,
+  env: Environment,
   allowed: boolean,
   note: (line: string) => void,
   signal: AbortSignal,

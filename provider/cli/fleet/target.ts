@@ -2,6 +2,7 @@
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { systemClock } from "../../base/clock.js";
+import { messageOf } from "../../base/error-message.js";
 import { UserError } from "../../base/user-error.js";
 import { type ClusterAccess, clustersIn } from "../../cluster/access/access.js";
 import { clientOf } from "../../cluster/access/client.js";
@@ -93,8 +94,6 @@ function cachedWindow(windows: readonly Window[]): Target["window"] {
     return known.state;
   };
 }
-
-const messageOf = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause));
 
 /** Plans the stack, and changes nothing. */
 export async function targetOf(stack: FleetStack, io: Io, allowDestroy: boolean): Promise<Target> {

@@ -2,7 +2,8 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import * as oidc from "openid-client";
-import { EnvHttpProxyAgent, fetch, type RequestInit } from "undici";
+import { fetch, type RequestInit } from "undici";
+import { createDispatcher } from "../../base/net/dispatcher.js";
 import { UserError } from "../../base/user-error.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import type { Tokens } from "../../cluster/access/oidc-cache.js";
@@ -136,8 +137,7 @@ export const signIn = (login: Login, refreshToken: string | undefined, person: P
   withTimeLimit(patienceMs, person.signal, (limit) => signInUntil(limit, login, refreshToken, person));
 
 async function signInUntil(limit: AbortSignal, login: Login, refreshToken: string | undefined, person: Person): Promise<Tokens> {
-  const trust = login.ca ? { ca: login.ca } : {};
-  const dispatcher = new EnvHttpProxyAgent({ connect: trust, requestTls: trust });
+  const dispatcher = createDispatcher({ ca: login.ca });
   const waiting = { ...person, signal: limit };
   let scope = "";
   try {

@@ -3,7 +3,8 @@ import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { EnvHttpProxyAgent, fetch } from "undici";
+import { fetch } from "undici";
+import { createDispatcher } from "../../base/net/dispatcher.js";
 import { UserError } from "../../base/user-error.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import type { Person } from "../kubeconfig/oidc-login.js";
@@ -23,7 +24,7 @@ const patienceMs = 5 * 60_000;
 const printable = (text: unknown): string => String(text).replace(/\p{C}/gu, " ");
 
 async function ask<Answer>(url: string, signal: AbortSignal, form?: Readonly<Record<string, string>>): Promise<Answer> {
-  const dispatcher = new EnvHttpProxyAgent();
+  const dispatcher = createDispatcher();
   const { origin } = new URL(url);
   try {
     const post = form ? { method: "POST", body: new URLSearchParams(form) } : {};

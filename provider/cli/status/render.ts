@@ -1,6 +1,7 @@
 // The report as aligned text. Pure.
 
 import { isChartCni } from "../../../constructs/spec/pod-networks.js";
+import { count } from "../../base/plural.js";
 import { addonTable } from "../../cluster/health/status/addons.js";
 import { apiServerTable } from "../../cluster/health/status/api-servers.js";
 import { poolTable } from "../../cluster/health/status/autoscaling.js";
@@ -101,7 +102,7 @@ const availabilityTable = (reports: readonly AvailabilityReport[]): readonly str
 
 function availabilityRow(report: AvailabilityReport, name: "day" | "month"): readonly string[] {
   const spanOf: SpanReport | null = report[name];
-  const who = `${report.nodes} ${report.seen_from}${report.nodes === 1 ? "" : "s"} (${report.asks})`;
+  const who = `${count(report.nodes, report.seen_from)} (${report.asks})`;
   if (spanOf === null) return [name === "day" ? who : "", name, "-", "-", "-", "-"];
   const { median_percent, worst_percent, worst_node, longest_gap_seconds, since, measured_percent } = spanOf;
   return [

@@ -1,8 +1,8 @@
 // Runs Helm in a private temporary folder, so that it reads neither the user's repositories and plugins nor the user's kubeconfig.
-import { spawn } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { endOf, execute } from "../../base/exec.js";
 import { HelmFailed, type HelmFailure } from "./error.js";
 import { findHelm, type HelmOptions } from "./program.js";
 
@@ -32,7 +32,7 @@ function environmentOf(folder: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEn
   };
 }
 
-const messageOf = (err: string): string =>
+const helmMessage = (err: string): string =>
   err
     .replace(/^(level=|Use --debug flag).*$/gm, "")
     .replace(/^Error: /m, "")
@@ -42,22 +42,15 @@ export async function withHelm<T>(options: HelmOptions, work: (helm: HelmRun) =>
   const program = await findHelm(options);
   const folder = await mkdtemp(join(tmpdir(), "honest-paas-helm-"));
   const env = environmentOf(folder, options.env ?? process.env);
-  const run: HelmRun["run"] = (args, { code, what }, input = "") =>
-    new Promise((resolve, reject) => {
-      const child = spawn(program, args, { cwd: folder, env, signal: options.signal, timeout: limitMs });
-      const out: Buffer[] = [];
-      const err: Buffer[] = [];
-      child.stdout.on("data", (chunk: Buffer) => out.push(chunk));
-      child.stderr.on("data", (chunk: Buffer) => err.push(chunk));
-      // Helm may exit before it reads its input; the exit code tells why.
-      child.stdin.on("error", () => undefined).end(input);
-      child.on("error", (cause) => reject(options.signal.aborted ? cause : new HelmFailed("helm-missing", `${program}: ${cause.message}`)));
-      child.on("close", (status, signal) => {
-        const text = { out: Buffer.concat(out).toString(), err: Buffer.concat(err).toString() };
-        if (status === 0) resolve(text);
-        else reject(new HelmFailed(code, `${what}: ${messageOf(text.err) || `Helm ended with ${signal ?? `code ${status}`}`}`));
-      });
+  const run: HelmRun["run"] = async (args, { code, what }, input = "") => {
+    const { signal } = options;
+    const finished = await execute(program, args, { cwd: folder, env, signal, timeoutMs: limitMs, input }).catch((cause: Error) => {
+      throw signal.aborted ? cause : new HelmFailed("helm-missing", `${program}: ${cause.message}`);
     });
+    if (finished.status !== 0)
+      throw new HelmFailed(code, `${what}: ${helmMessage(finished.stderr) || `Helm ended with ${endOf(finished)}`}`);
+    return { out: finished.stdout, err: finished.stderr };
+  };
   try {
     return await work({ folder, run, write: (file, text) => writeFile(join(folder, file), text, { mode: 0o600 }) });
   } finally {

@@ -1,6 +1,7 @@
 // Chart values.
+
+import { isRecord } from "../../base/json.js";
 import { InvalidManifest, parseDocuments } from "../kube/manifest.js";
-import { isRecord } from "../kube/object.js";
 
 export type Values = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,5 @@
 // Field paths as server-side apply reports them: `.spec.containers[name="web"].image`, `.metadata.finalizers[="a"]`, `.spec.args[0]`.
-
-import { isRecord } from "./object.js";
+import { isRecord } from "../../base/json.js";
 
 const selector = /^\[((?:"(?:[^"\\]|\\.)*"|[^\]"])*)\]/;
 const pair = /([^=,]*)=("(?:[^"\\]|\\.)*"|[^,]*)/g;

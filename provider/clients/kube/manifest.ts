@@ -1,7 +1,8 @@
 // Reads YAML and JSON as kubectl and Helm do: YAML 1.1 booleans, octal numbers and merge keys, but no timestamps or base-60 numbers.
 import { LineCounter, parseAllDocuments, type ScalarTag, type Tags } from "yaml";
+import { isRecord } from "../../base/json.js";
 import { UserError } from "../../base/user-error.js";
-import { isRecord, type KubeObject } from "./object.js";
+import type { KubeObject } from "./object.js";
 
 /** The message has the position but never the text, which may be a secret. */
 export class InvalidManifest extends UserError {}

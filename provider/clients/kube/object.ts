@@ -51,9 +51,6 @@ export const identityOf = (key: ObjectKey): string => [groupOf(key.apiVersion), 
 export const isCrd = ({ apiVersion, kind }: Pick<ObjectKey, "apiVersion" | "kind">): boolean =>
   kind === "CustomResourceDefinition" && groupOf(apiVersion) === "apiextensions.k8s.io";
 
-export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-
 export const describeKey = (key: ObjectKey): string => `${key.kind} ${key.namespace ? `${key.namespace}/` : ""}${key.name}`;
 
 export const systemNamespace = "kube-system";

@@ -1,7 +1,8 @@
 // The HTTP client for downloads: proxy variables, idle timeouts instead of a total timeout, and retries.
 import { rootCertificates } from "node:tls";
-import { EnvHttpProxyAgent, fetch, type Response } from "undici";
+import { fetch, type Response } from "undici";
 import { type Clock, systemClock } from "../../base/clock.js";
+import { createDispatcher } from "../../base/net/dispatcher.js";
 import { MirrorFailed } from "./errors.js";
 
 /** A download from upstream failed. Source `auto` reports it and builds from source instead. */
@@ -88,15 +89,10 @@ export function createFetcher(
   { signal, connectMs = 5_000, stallMs = 30_000, retryMs = 1000, clock = systemClock, log, ca }: FetcherOptions,
   env: NodeJS.ProcessEnv = process.env,
 ): Fetcher {
-  const own = env.NO_PROXY ?? env.no_proxy ?? "";
-  const trust = ca ? { ca: [...rootCertificates, ca] } : {};
-  const dispatcher = new EnvHttpProxyAgent({
-    connect: { timeout: connectMs, ...trust },
-    ...(ca ? { requestTls: trust } : {}),
-    headersTimeout: stallMs,
-    bodyTimeout: stallMs,
-    noProxy: [own, "localhost", "127.0.0.1"].filter(Boolean).join(","),
-  });
+  const dispatcher = createDispatcher(
+    { ca: ca ? [...rootCertificates, ca] : undefined, connectMs, env },
+    { headersTimeout: stallMs, bodyTimeout: stallMs },
+  );
   const backOff = async (retry: number, atLeastMs = 0): Promise<void> => {
     await clock.sleep(Math.max(atLeastMs, retryMs * 2 ** (retry - 1)), signal);
     signal.throwIfAborted();

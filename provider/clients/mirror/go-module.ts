@@ -3,6 +3,7 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import type { Architecture, GoBuild } from "./artefact.js";
 import { exists, hashOf, matchesChecksum, writeAtomic, writeChecksum } from "./cache.js";
 import { ProgramFailed, runProgram } from "./program.js";
@@ -94,11 +95,7 @@ const minCompilerBytes = 1 << 30;
  * A compiler process runs for seconds and spends a quarter of that in garbage collection. So it collects only on reaching its share of
  * memory, provided that the share fits the largest packages (1.1 GB). The user's own settings take precedence.
  */
-export function compilerEnv(
-  availableBytes: number,
-  processors: number,
-  env: Readonly<Record<string, string | undefined>>,
-): Readonly<Record<string, string>> {
+export function compilerEnv(availableBytes: number, processors: number, env: Environment): Readonly<Record<string, string>> {
   // one share for the go command and the rest of the computer
   const share = Math.floor(availableBytes / (processors + 1));
   if (share < minCompilerBytes || env.GOGC !== undefined || env.GOMEMLIMIT !== undefined) return {};
@@ -109,7 +106,7 @@ export function compilerEnv(
  * Builds with the same flags share compiled packages. The linker drops debug information (-w), so the compiler need not write it.
  * HONEST_PAAS_QUICK_BUILD=1 disables inlining for test binaries, which saves a quarter of the build time.
  */
-export const compilerFlags = (env: Readonly<Record<string, string | undefined>>): readonly string[] => [
+export const compilerFlags = (env: Environment): readonly string[] => [
   "-trimpath",
   `-gcflags=all=-dwarf=false${env.HONEST_PAAS_QUICK_BUILD === "1" ? " -l" : ""}`,
 ];

@@ -1,5 +1,5 @@
 // Runs a build subprocess and returns its output. A failure includes the last lines of output.
-import { spawn } from "node:child_process";
+import { execute, lastLines } from "../../base/exec.js";
 
 export class ProgramFailed extends Error {
   constructor(
@@ -19,27 +19,12 @@ export interface ProgramOptions {
   readonly signal?: AbortSignal;
 }
 
-export function runProgram(program: string, args: readonly string[], options: ProgramOptions = {}): Promise<string> {
-  return new Promise((done, fail) => {
-    const child = spawn(program, args, {
-      ...(options.cwd ? { cwd: options.cwd } : {}),
-      ...(options.signal ? { signal: options.signal } : {}),
-      env: { ...process.env, ...options.env },
-      stdio: ["ignore", "pipe", "pipe"],
-    });
-    let out = "";
-    let err = "";
-    child.stdout.on("data", (chunk: Buffer) => {
-      out += chunk;
-    });
-    child.stderr.on("data", (chunk: Buffer) => {
-      err = (err + chunk).slice(-4000);
-    });
-    child.on("error", (cause) =>
-      fail((cause as NodeJS.ErrnoException).code === "ENOENT" ? new ProgramFailed(program, 127, "it is not installed") : cause),
-    );
-    child.on("close", (code, signal) =>
-      code === 0 ? done(out) : fail(new ProgramFailed(program, code, (err || out).trim().split("\n").slice(-6).join("\n"), signal)),
-    );
-  });
+export async function runProgram(program: string, args: readonly string[], options: ProgramOptions = {}): Promise<string> {
+  const { status, signal, stdout, stderr } = await execute(program, args, { ...options, env: { ...process.env, ...options.env } }).catch(
+    (cause: NodeJS.ErrnoException) => {
+      throw cause.code === "ENOENT" ? new ProgramFailed(program, 127, "it is not installed") : cause;
+    },
+  );
+  if (status !== 0) throw new ProgramFailed(program, status, lastLines(stderr || stdout, 6), signal);
+  return stdout;
 }

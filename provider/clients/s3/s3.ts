@@ -1,11 +1,10 @@
 // An S3 client: list, get, put and presign. Requests go through node:http instead of fetch, to support a custom CA and proxies.
 import { createHash } from "node:crypto";
-import { type IncomingMessage, request as plainRequest } from "node:http";
-import { request as tlsRequest } from "node:https";
+import type { IncomingMessage } from "node:http";
 import { AwsV4Signer } from "aws4fetch";
 import { XMLParser } from "fast-xml-parser";
-import { proxyFor } from "../../base/net/proxy.js";
 import { ProxyFailed } from "../../base/net/proxy-failed.js";
+import { sendRequest } from "../../base/net/request.js";
 
 export interface S3Place {
   /** "https://s3.example.com" */
@@ -129,25 +128,8 @@ async function call(place: S3Place, key: string, query: Fields, signal: AbortSig
   throw responseError(`GET ${place.endpoint}${pathOf(place, key)}`, answer, parseXml(await textOf(answer, place, signal)), stampOf(now));
 }
 
-async function send(url: URL, headers: Fields, ca: string | null, signal: AbortSignal, body?: string): Promise<IncomingMessage> {
-  const trust = ca ? { ca } : {};
-  const proxy = proxyFor(url);
-  const route = proxy && (await (await import("../../base/net/tunnel.js")).requestThrough(proxy, url, trust));
-  return new Promise((done, fail) => {
-    const options = {
-      method: body === undefined ? "GET" : "PUT",
-      signal,
-      timeout: idleMs,
-      ...trust,
-      ...route,
-      headers: { ...headers, ...route?.headers },
-    };
-    const request = (url.protocol === "http:" ? plainRequest : tlsRequest)(url, options, done);
-    request.setTimeout(idleMs, () => request.destroy(new Error(`no data for ${idleMs / 1000} s`)));
-    request.on("error", fail);
-    request.end(body);
-  });
-}
+const send = (url: URL, headers: Fields, ca: string | null, signal: AbortSignal, body?: string): Promise<IncomingMessage> =>
+  sendRequest(url, { method: body === undefined ? "GET" : "PUT", headers, body, ca, idleMs, signal });
 
 function connectionError(place: S3Place, cause: Error, signal: AbortSignal): Error {
   if (signal.aborted) return cause;

@@ -1,6 +1,6 @@
 // AWS credentials: the control plane node's role for the manager, and the host's own for the provider.
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
+
+import { outputOf } from "../../base/exec.js";
 import { CloudError, failureByStatus, type Host, jsonOf, rejected, send } from "../shared/http.js";
 import type { Caller } from "../shared/machines.js";
 
@@ -42,7 +42,7 @@ async function fromHost({ env }: Host, signal: AbortSignal): Promise<KeysDocumen
   if (env.AWS_ACCESS_KEY_ID && env.AWS_SECRET_ACCESS_KEY)
     return { AccessKeyId: env.AWS_ACCESS_KEY_ID, SecretAccessKey: env.AWS_SECRET_ACCESS_KEY, Token: env.AWS_SESSION_TOKEN ?? "" };
   try {
-    const { stdout } = await promisify(execFile)("aws", ["configure", "export-credentials"], { env, signal, timeout: 60_000 });
+    const stdout = await outputOf("aws", ["configure", "export-credentials"], { env, signal, timeoutMs: 60_000 });
     return JSON.parse(stdout) as KeysDocument;
   } catch {
     // Its output may hold a key, so it is not quoted.

@@ -1,6 +1,7 @@
 // Converts a DOCKER_HOST value into connection settings for undici.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import { EngineError } from "./error.js";
 
 export interface EngineAddress {
@@ -34,7 +35,7 @@ function readCertificates(host: string, folder: string): NonNullable<EngineAddre
 }
 
 /** TLS is used for tcp hosts when DOCKER_CERT_PATH is set (or the host says https), as Docker's own clients do. */
-export function parseHost(host: string, env: Readonly<Record<string, string | undefined>> = process.env): EngineAddress {
+export function parseHost(host: string, env: Environment = process.env): EngineAddress {
   const [, scheme, rest] = /^([a-z]+):\/\/(.+)$/.exec(host) ?? [];
   if (!scheme || !rest) throw badHost(host, "It has no scheme.", defaultFix);
   if (scheme === "unix") return { host, origin: "http://docker", socketPath: rest.startsWith("/") ? rest : `/${rest}` };

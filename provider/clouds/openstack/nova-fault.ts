@@ -1,8 +1,9 @@
 // Asks Nova why a server is in state ERROR. The OpenStack provider reports only the state, and none of its attributes has the fault.
 import { readFile } from "node:fs/promises";
+import type { Environment } from "../../base/environment.js";
 import type { Vendor } from "../../terraform/shim/vendor.js";
 import { objects, text } from "../shared/arguments.js";
-import { type Environment, jsonOf, send } from "../shared/http.js";
+import { jsonOf, send } from "../shared/http.js";
 
 interface ServerDocument {
   readonly server?: { readonly fault?: { readonly message?: string } };

@@ -1,12 +1,10 @@
 // HTTP for the clients of elastic machines. They make a handful of calls each, and the manager's bundle must fit into a ConfigMap, which
 // the clouds' SDKs would not.
-import { type IncomingHttpHeaders, type IncomingMessage, request as plainRequest } from "node:http";
-import { request as tlsRequest } from "node:https";
+import type { IncomingHttpHeaders } from "node:http";
 import { text } from "node:stream/consumers";
-import { proxyFor } from "../../base/net/proxy.js";
+import type { Environment } from "../../base/environment.js";
+import { sendRequest } from "../../base/net/request.js";
 import type { CloudFailure, CloudResult } from "./machines.js";
-
-export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** What a client depends on besides its cloud's settings. */
 export interface Host {
@@ -86,14 +84,8 @@ export async function send(address: string, request: HttpRequest): Promise<HttpR
   request.signal.addEventListener("abort", abort);
   try {
     request.signal.throwIfAborted();
-    const trust = ca ? { ca } : {};
-    const proxy = proxyFor(url, env);
-    const route = proxy && (await (await import("../../base/net/tunnel.js")).requestThrough(proxy, url, trust));
-    const length = body === undefined ? {} : { "content-length": Buffer.byteLength(body) };
-    const options = { method, signal: stop.signal, ...trust, ...route, headers: { ...headers, ...length, ...route?.headers } };
-    const response = await new Promise<IncomingMessage>((done, fail) => {
-      (url.protocol === "http:" ? plainRequest : tlsRequest)(url, options, done).on("error", fail).end(body);
-    });
+    const length = body === undefined ? {} : { "content-length": String(Buffer.byteLength(body)) };
+    const response = await sendRequest(url, { method, headers: { ...headers, ...length }, body, ca, env, signal: stop.signal });
     return { status: response.statusCode ?? 0, headers: response.headers, body: await text(response) };
   } catch (cause) {
     const { message, code } = cause as NodeJS.ErrnoException;

@@ -4,9 +4,8 @@ import { createHash } from "node:crypto";
 import { lstatSync, readdirSync, rmSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import { folderState, readPrivate, writePrivate } from "../../base/private-folder.js";
-
-type Env = Readonly<Record<string, string | undefined>>;
 
 export interface CacheEntry {
   /** The folder of the stack. */
@@ -20,7 +19,8 @@ export interface CacheEntry {
 }
 
 /** Beside kubectl's own caches, and not in HONEST_PAAS_CACHE, which CI systems upload and share. */
-export const cacheFolder = (env: Env): string => join(env.KUBECACHEDIR || join(env.HOME || homedir(), ".kube", "cache"), "honest-paas");
+export const cacheFolder = (env: Environment): string =>
+  join(env.KUBECACHEDIR || join(env.HOME || homedir(), ".kube", "cache"), "honest-paas");
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
@@ -28,7 +28,7 @@ const sha256 = (text: string): string => createHash("sha256").update(text).diges
 const selectsState = /^(TF_(?!VAR_|LOG)|PG_|AWS_PROFILE$)/;
 
 /** `request` holds everything that decides the content of the certificate. */
-export function cacheKey(request: readonly unknown[], env: Env): string {
+export function cacheKey(request: readonly unknown[], env: Environment): string {
   const names = Object.keys(env).filter((name) => selectsState.test(name));
   return sha256(JSON.stringify([request, names.sort().map((name) => [name, env[name]])]));
 }
@@ -64,11 +64,11 @@ function validEntry(folder: string, key: string, clock: () => number): CacheEntr
   return current && Object.entries(entry.sources).every(([path, version]) => versionOf(path) === version) ? entry : undefined;
 }
 
-export const readCredential = (env: Env, key: string, now: () => number = Date.now): string | undefined =>
+export const readCredential = (env: Environment, key: string, now: () => number = Date.now): string | undefined =>
   validEntry(cacheFolder(env), key, now)?.credential;
 
 /** "unwritable": the file system is read-only or full, for example. */
-export function storeCredential(env: Env, key: string, entry: CacheEntry): "stored" | "unsafe" | "unwritable" {
+export function storeCredential(env: Environment, key: string, entry: CacheEntry): "stored" | "unsafe" | "unwritable" {
   const json = JSON.stringify(entry);
   const written = unlessRefused(() => writePrivate(cacheFolder(env), key, `${checksum(key, json)}\n${json}\n`));
   if (written === undefined) return "unwritable";
@@ -79,7 +79,7 @@ export function storeCredential(env: Env, key: string, entry: CacheEntry): "stor
 const abandonedAfterMs = 60_000;
 
 /** Deletes every entry that is no longer valid, and all entries of `stack`. */
-export function pruneCredentials(env: Env, stack?: string, now: () => number = Date.now): void {
+export function pruneCredentials(env: Environment, stack?: string, now: () => number = Date.now): void {
   const folder = cacheFolder(env);
   const isObsolete = (name: string): boolean => {
     if (name.endsWith(".part")) return now() - lstatSync(join(folder, name)).mtimeMs > abandonedAfterMs;

@@ -2,6 +2,7 @@
 import { chmodSync, mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, isAbsolute, join, sep } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import { readInput } from "../../base/read-input.js";
 import { UserError } from "../../base/user-error.js";
 import { decodeText } from "./encoding.js";
@@ -12,7 +13,7 @@ import { valueAt } from "./yaml-edit.js";
 
 /** Locates the user's kubeconfig files. */
 export interface KubeconfigLocation {
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   readonly cwd: string;
 }
 

@@ -1,8 +1,9 @@
 // Drift: what applying the stored objects again would change. Fields that the addon does not set are not drift.
 import { isDeepStrictEqual } from "node:util";
+import { isRecord } from "../../base/json.js";
 import { applyObject } from "../../clients/kube/apply-object.js";
 import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
-import { describeKey, identityOf, isRecord, type KubeObject, keyOf } from "../../clients/kube/object.js";
+import { describeKey, identityOf, type KubeObject, keyOf } from "../../clients/kube/object.js";
 import { isNotFound, type Outcome, ok, withContext } from "../../clients/kube/outcome.js";
 import { storedName } from "./names.js";
 import { type AddonRecord, readRendering } from "./record.js";

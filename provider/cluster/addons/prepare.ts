@@ -1,12 +1,13 @@
 // Turns rendered objects into those that are applied.
 
+import type { Json } from "../../base/json.js";
+import { isRecord } from "../../base/json.js";
 import type { Rendered } from "../../clients/helm/render.js";
-import { describeKey, identityOf, isCrd, isRecord, type KubeObject, keyOf } from "../../clients/kube/object.js";
+import { describeKey, identityOf, isCrd, type KubeObject, keyOf } from "../../clients/kube/object.js";
 import { roleAnnotation } from "../components/workload-identity.js";
 import { addonLabel } from "./names.js";
 import { AddonFailed } from "./operation.js";
 
-type Json = Readonly<Record<string, unknown>>;
 const recordOf = (value: unknown): Json => (isRecord(value) ? value : {});
 
 const templatePaths: Readonly<Record<string, readonly string[]>> = {

@@ -1,6 +1,8 @@
 // Deletes objects of an addon: those that an update dropped, or all of them.
+
+import { isRecord } from "../../base/json.js";
 import { servedKey } from "../../clients/kube/discovery.js";
-import { describeKey, groupOf, isCrd, isRecord, type KubeObject, keyOf, type ObjectKey } from "../../clients/kube/object.js";
+import { describeKey, groupOf, isCrd, type KubeObject, keyOf, type ObjectKey } from "../../clients/kube/object.js";
 import { isNotFound, type Outcome, ok, withContext } from "../../clients/kube/outcome.js";
 import { done, notYet } from "../../clients/kube/poll.js";
 import { lacksWorkers } from "./health.js";

@@ -1,8 +1,7 @@
 // Finds etcdutl on PATH or in the cached mirror, and reads a snapshot with it.
-import { execFile } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import { outputOf } from "../../base/exec.js";
 import { hostArchitecture } from "../../clients/mirror/artefact.js";
 import { cacheRoot } from "../../clients/mirror/cache.js";
 import { unpackTo } from "../../clients/mirror/unpack.js";
@@ -32,13 +31,11 @@ interface EtcdutlStatus {
 /** Reads the whole file and checks etcd's hash at its end. Returns a string with etcdutl's error if that fails. */
 export async function etcdutlStatus(program: string, path: string, signal: AbortSignal): Promise<EtcdutlStatus | string> {
   try {
-    const { stdout } = await promisify(execFile)(program, ["snapshot", "status", path, "-w", "json"], { signal, timeout: 600_000 });
+    const stdout = await outputOf(program, ["snapshot", "status", path, "-w", "json"], { signal, timeoutMs: 600_000 });
     const { revision, totalKey } = JSON.parse(stdout) as EtcdutlStatus;
     return { revision, totalKey };
   } catch (cause) {
     if (signal.aborted) throw cause;
-    return String((cause as { stderr?: string }).stderr || (cause as Error).message)
-      .trim()
-      .slice(-300);
+    return (cause as Error).message.slice(-300);
   }
 }

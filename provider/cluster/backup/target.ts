@@ -1,11 +1,10 @@
 // Locates a cluster's backup target: from the stack's state, or from explicit settings when state and cluster are lost.
 // Credentials never come from flags, because other users can read a command line.
 import { canonicalCertificates } from "../../../constructs/spec/content/pem.js";
+import type { Environment } from "../../base/environment.js";
 import { UserError } from "../../base/user-error.js";
 import type { S3Place } from "../../clients/s3/s3.js";
 import type { State } from "../../terraform/runner/state.js";
-
-type Env = Readonly<Record<string, string | undefined>>;
 
 export interface BackupTarget {
   readonly s3: S3Place;
@@ -39,14 +38,15 @@ export const idVariables = ["HONEST_PAAS_S3_ACCESS_KEY_ID", "AWS_ACCESS_KEY_ID"]
 export const secretVariables = ["HONEST_PAAS_S3_SECRET_ACCESS_KEY", "AWS_SECRET_ACCESS_KEY"] as const;
 export const tokenVariables = ["HONEST_PAAS_S3_SESSION_TOKEN", "AWS_SESSION_TOKEN"] as const;
 
-const environment = (env: Env, names: readonly string[]): string | undefined => names.map((name) => env[name]).find((value) => value);
+const environment = (env: Environment, names: readonly string[]): string | undefined =>
+  names.map((name) => env[name]).find((value) => value);
 
 type Keys = Pick<S3Place, "accessKeyId" | "secretAccessKey" | "sessionToken">;
 
 const withToken = (token: string | undefined): Pick<Keys, "sessionToken"> => (token?.trim() ? { sessionToken: token.trim() } : {});
 
 /** `missing` is the start of the error if the variables are not set; their names follow it. */
-function keysOfEnvironment(env: Env, missing: string): Keys {
+function keysOfEnvironment(env: Environment, missing: string): Keys {
   const accessKeyId = environment(env, idVariables);
   const secretAccessKey = environment(env, secretVariables);
   if (!accessKeyId || !secretAccessKey) throw new UserError(`${missing} ${idVariables[0]} and ${secretVariables[0]}.`);
@@ -55,7 +55,7 @@ function keysOfEnvironment(env: Env, missing: string): Keys {
   return { accessKeyId, secretAccessKey, ...withToken(token) };
 }
 
-function keysOfState(env: Env, to: Values): Keys {
+function keysOfState(env: Environment, to: Values): Keys {
   if (to.instance_profile === true)
     return keysOfEnvironment(
       env,
@@ -75,7 +75,7 @@ const values = (value: unknown): Values => (value !== null && typeof value === "
 const text = (value: unknown): string => (typeof value === "string" ? value : "");
 const slashed = (prefix: string): string => (prefix === "" || prefix.endsWith("/") ? prefix : `${prefix}/`);
 
-export function explicitTarget({ endpoint, bucket, prefix, region, cluster, ca }: ExplicitTarget, env: Env): BackupTarget {
+export function explicitTarget({ endpoint, bucket, prefix, region, cluster, ca }: ExplicitTarget, env: Environment): BackupTarget {
   return {
     s3: { endpoint: endpoint.origin, bucket, region, ca, ...keysOfEnvironment(env, "Missing S3 credentials for the backup target. Set") },
     prefix: `${slashed(prefix)}${cluster === null ? "" : `${cluster}/`}`,
@@ -84,7 +84,7 @@ export function explicitTarget({ endpoint, bucket, prefix, region, cluster, ca }
 }
 
 /** Undefined without a state, or if the cluster has no backup.target. `ca` overrides the CA certificates in the state. */
-export function targetInState({ state, folder, cluster }: ClusterSource, env: Env, ca: string | null): BackupTarget | undefined {
+export function targetInState({ state, folder, cluster }: ClusterSource, env: Environment, ca: string | null): BackupTarget | undefined {
   if (state === null) return undefined;
   const barrier = barrierOf(state, cluster, folder);
   const target = values(values(barrier.backup).target);

@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import type { S3Place } from "../../clients/s3/s3.js";
 import type { Stored } from "../../clients/s3/target.js";
 import { SnapshotFailed, verifySnapshot } from "../../clients/s3/verify.js";
@@ -21,7 +22,7 @@ interface VerifyResult {
 export interface VerifyOptions {
   readonly passphrase: string;
   /** For PATH and the location of the cache. */
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   readonly log: (line: string) => void;
   readonly signal: AbortSignal;
 }

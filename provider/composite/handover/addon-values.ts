@@ -1,6 +1,6 @@
 // The values of the tokens in a stack's addons. honest_spec does not see them, so they come from the state of each honest_addon.
 import { addonPath } from "../../../constructs/iaas/addons.js";
-import { isRecord } from "../../clients/kube/object.js";
+import { isRecord } from "../../base/json.js";
 import type { StackCluster } from "./stack.js";
 
 /** In a stack, literal text has "$${" where a template has "${". */

@@ -2,8 +2,9 @@
 // share. It contains all of the cluster's private keys.
 import type { VendorResource } from "../../../constructs/iaas/resource.js";
 import { type Problem as SpecProblem, wordProblem } from "../../../constructs/spec/problem.js";
+import type { Json } from "../../base/json.js";
 import { type Evaluated, evaluateCluster, evaluateGroup, forGroups } from "../evaluate.js";
-import { type Json, parseSpec } from "../input.js";
+import { parseSpec } from "../input.js";
 import type { Inventory } from "../instance.js";
 import { HandoverFailed, type Problem } from "./problem.js";
 

@@ -1,39 +1,28 @@
 // Generates the HCL and TypeScript for the old and the new configuration. The output contains no secrets.
-import { hclString } from "../../../constructs/iaas/terraform-text.js";
+
+import { Expression, hclBlock } from "../../../constructs/iaas/hcl.js";
 import { toCamel } from "../../../constructs/spec/casing.js";
+import { mapMembers } from "../../../constructs/spec/normalize.js";
 import { follow } from "../../../constructs/spec/schema.js";
-import { secretNames } from "../attributes.js";
-import type { Json } from "../input.js";
+import { isSecretPath } from "../../../constructs/spec/secrets.js";
+import type { Json } from "../../base/json.js";
 import type { Found } from "./from-constructs.js";
 
-/** A key of an HCL object. A bare "for" would start a for expression. */
-const word = (name: string): string => (/^(?!for$)[A-Za-z_][A-Za-z0-9_-]*$/.test(name) ? name : hclString(name));
 /** A valid Terraform resource label. */
 export const labelOf = (name: string): string => (/^[0-9-]/.test(name) ? `c_${name}` : name);
 
-/** A tag or label may have the name of a secret field. */
 const isSecret = (path: readonly string[]): boolean =>
-  (["addons", "audit", "backup", "restore", "cloud_integration", "cloudIntegration"].includes(path[0] ?? "") || path[2] === "shard") &&
-  secretNames.includes((path.at(-1) ?? "").replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
+  isSecretPath(path.map((name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)));
 
-/** Returns the expression that replaces a secret. */
-type Secret = (path: readonly string[]) => string;
-
-function hcl(value: unknown, path: readonly string[], indent: string, secret: Secret): string {
-  const inner = `${indent}  `;
-  if (typeof value === "string") return isSecret(path) ? secret(path) : hclString(value);
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${value.map((item, n) => hcl(item, [...path, String(n)], inner, secret)).join(", ")}]`;
-  const entries = Object.entries(value);
-  if (entries.length === 0) return "{}";
-  return `{\n${attributes(value as Json, path, inner, secret)}\n${indent}}`;
+/** Replaces each secret with a variable, and adds its name to `variables`. */
+function withVariables(value: unknown, path: readonly string[], variables: Set<string>): unknown {
+  if (typeof value !== "string" || !isSecret(path))
+    return mapMembers(value, (item, key) => withVariables(item, [...path, String(key)], variables));
+  variables.add(path.join("_"));
+  return new Expression(`var.${path.join("_")}`);
 }
 
-function attributes(value: Json, path: readonly string[], indent: string, secret: Secret): string {
-  const entries = Object.entries(value).filter(([, item]) => item !== undefined && item !== null);
-  const width = Math.max(0, ...entries.map(([key]) => word(key).length));
-  return entries.map(([key, item]) => `${indent}${word(key).padEnd(width)} = ${hcl(item, [...path, key], indent, secret)}`).join("\n");
-}
+const block = (header: string, values: Json): string => hclBlock(header, values, { aligned: true });
 
 export const removedBlocks = (addresses: readonly string[], withLifecycle: boolean): string =>
   addresses
@@ -44,20 +33,23 @@ export const removedBlocks = (addresses: readonly string[], withLifecycle: boole
 
 /** HCL for honest_cluster and its node groups, with import blocks. `bundle`: the path to use in import IDs. */
 export function managedConfiguration({ cluster, input, groups }: Pick<Found, "cluster" | "input" | "groups">, bundle: string): string {
-  const variables = new Map<string, string>();
-  const secret: Secret = (path) => {
-    const name = path.join("_");
-    variables.set(name, `variable ${JSON.stringify(name)} {\n  type      = string\n  sensitive = true\n}\n`);
-    return `var.${name}`;
-  };
-  const id = labelOf(cluster);
-  const resource = `resource "honest_cluster" "${id}" {\n${attributes(input, [], "  ", secret)}\n}\n`;
-  const imported = (type: string, label: string, of: string): string => `import {\n  to = ${type}.${label}\n  id = ${hclString(of)}\n}\n`;
-  const ofGroups = Object.entries(groups).flatMap(([name, group]) => [
-    imported("honest_node_group", labelOf(name), `bundle:${bundle}#${name}`),
-    `resource "honest_node_group" "${labelOf(name)}" {\n  cluster = honest_cluster.${id}.handle\n${attributes({ name, ...group }, [], "  ", secret)}\n}\n`,
-  ]);
-  return [imported("honest_cluster", id, `bundle:${bundle}`), resource, ...ofGroups, ...variables.values()].join("\n");
+  const variables = new Set<string>();
+  const importedResource = (type: string, label: string, id: string, values: Json): readonly string[] => [
+    block("import", { to: new Expression(`${type}.${label}`), id }),
+    block(`resource "${type}" "${label}"`, values),
+  ];
+  const hidden = (values: Json): Json => withVariables(values, [], variables) as Json;
+  const handle = new Expression(`honest_cluster.${labelOf(cluster)}.handle`);
+  const resources = [
+    ...importedResource("honest_cluster", labelOf(cluster), `bundle:${bundle}`, hidden(input)),
+    ...Object.entries(groups).flatMap(([name, group]) =>
+      importedResource("honest_node_group", labelOf(name), `bundle:${bundle}#${name}`, { cluster: handle, name, ...hidden(group) }),
+    ),
+  ];
+  const declared = [...variables].map((name) =>
+    block(`variable ${JSON.stringify(name)}`, { type: new Expression("string"), sensitive: true }),
+  );
+  return [...resources, ...declared].join("\n");
 }
 
 /** TypeScript that creates the same cluster with constructs. */

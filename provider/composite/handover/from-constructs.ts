@@ -2,8 +2,8 @@
 
 import { barrierName } from "../../../constructs/iaas/honest-resources.js";
 import { isAutoscaled } from "../../../constructs/spec/rules/autoscaling.js";
+import type { Json } from "../../base/json.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
-import type { Json } from "../input.js";
 import type { Instance } from "../instance.js";
 import { barrierType, tracksCluster } from "../resource-types.js";
 import { addonValues } from "./addon-values.js";

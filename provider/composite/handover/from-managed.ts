@@ -1,10 +1,11 @@
 // Extracts a cluster from a state with honest_cluster and its node groups. Pure.
 import { addonType } from "../../../constructs/iaas/addons.js";
+import type { Json } from "../../base/json.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { clusterInputs, nodeGroupInputs } from "../attributes.js";
 import { forGroups } from "../evaluate.js";
 import { poolOf, rememberedName, rememberedPlacement } from "../group-memory.js";
-import { type Json, plainInputs } from "../input.js";
+import { plainInputs } from "../input.js";
 import type { Inventory } from "../instance.js";
 import { clusterType, nodeGroupType } from "../resource-types.js";
 import { completeness, partsOf, resourcesToMigrate, specOf } from "./bundle.js";

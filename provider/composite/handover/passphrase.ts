@@ -1,4 +1,6 @@
 // Reads a bundle's passphrase from the environment or a file. Never from an argument, which other processes can see.
+
+import type { Environment } from "../../base/environment.js";
 import { readInput } from "../../base/read-input.js";
 import { UserError } from "../../base/user-error.js";
 import { shortestPassphrase } from "./encryption.js";
@@ -7,10 +9,8 @@ import { HandoverFailed } from "./problem.js";
 export const passphraseVariable = "HONEST_PAAS_BUNDLE_PASSPHRASE";
 export const passphraseFileVariable = "HONEST_PAAS_BUNDLE_PASSPHRASE_FILE";
 
-type Env = Readonly<Record<string, string | undefined>>;
-
 /** @throws HandoverFailed if the passphrase is missing, set twice, unreadable or too short */
-export function passphraseFrom(env: Env): string {
+export function passphraseFrom(env: Environment): string {
   const given = env[passphraseVariable] || undefined;
   const file = env[passphraseFileVariable] || undefined;
   const how = `Set ${passphraseVariable}, or set ${passphraseFileVariable} to a file with the passphrase on its first line.`;

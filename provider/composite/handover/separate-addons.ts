@@ -1,10 +1,11 @@
 // The honest_addon resources that refer to a honest_cluster. They migrate as addons of its spec: left behind, they would lose their cluster.
 import { addonPath, addonType } from "../../../constructs/iaas/addons.js";
 import { barrierName } from "../../../constructs/iaas/honest-resources.js";
-import { isRecord } from "../../clients/kube/object.js";
+import type { Json } from "../../base/json.js";
+import { isRecord } from "../../base/json.js";
 import type { ObjectValue, Value } from "../../terraform/framework/value.js";
 import { addonInputs } from "../attributes.js";
-import { type Json, plainInputs } from "../input.js";
+import { plainInputs } from "../input.js";
 import type { Inventory } from "../instance.js";
 import type { StateInstance } from "./state-file.js";
 

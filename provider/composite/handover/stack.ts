@@ -1,6 +1,7 @@
 // Reads a cluster from a synthesized stack: the address and arguments of each blueprint resource, and the spec, which synth stores in a
 // comment on the barrier.
-import type { Json } from "../input.js";
+
+import type { Json } from "../../base/json.js";
 import { barrierType } from "../resource-types.js";
 import { HandoverFailed } from "./problem.js";
 

@@ -1,6 +1,7 @@
 // The reconcile loop of all pools. A pass reads the cluster and the cloud, stores its decisions, and starts the next step of each machine.
 // Steps run in the background, because one create request can take a minute.
 
+import { messageOf } from "../../base/error-message.js";
 import { type Marker, readMarker } from "../../clients/kube/marker.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { describeFailure } from "../../clients/kube/outcome.js";
@@ -156,7 +157,7 @@ export class Reconciler {
         await step();
         this.failures.delete(task);
       } catch (cause) {
-        const message = cause instanceof Error ? cause.message : String(cause);
+        const message = messageOf(cause);
         if (message !== this.failures.get(task)?.message) log(message);
         this.failures.set(task, { message, retryAt: clock.now() + (cause instanceof StepFailed ? cause.retryMs : 5_000) });
       }

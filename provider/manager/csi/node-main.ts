@@ -1,17 +1,14 @@
 // Entry point of csi-node.cjs, which runs on every local machine: node csi-node.cjs CSI_SOCKET REGISTRATION_SOCKET
-import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { runDaemon } from "../../base/daemon.js";
+import { outputOf } from "../../base/exec.js";
 import { type NodeMachine, nodeService, registrationService } from "./node.js";
 import { serveOn } from "./serve.js";
 
 /** The pod shares the machine's process IDs, so process 1 is its systemd. */
 const run: NodeMachine["run"] = (script, ...args) =>
-  new Promise((resolve, reject) => {
-    const env = { PATH: "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" };
-    execFile("nsenter", ["--target=1", "--mount", "--", "sh", "-c", script, "csi", ...args], { env }, (error, stdout, stderr) =>
-      error ? reject(new Error(stderr.trim() || `nsenter failed with ${error.code}`)) : resolve(stdout),
-    );
+  outputOf("nsenter", ["--target=1", "--mount", "--", "sh", "-c", script, "csi", ...args], {
+    env: { PATH: "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" },
   });
 
 runDaemon(async (signal, log) => {

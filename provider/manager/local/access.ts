@@ -15,8 +15,6 @@ export function must<T>(result: Outcome<T> | ApiResult<T>): T {
   throw new Error("kind" in result.failure ? describeFailure(result.failure) : result.failure.message);
 }
 
-export const messageOf = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause));
-
 const finalizersOf = ({ metadata }: KubeObject): readonly string[] => (metadata as { finalizers?: readonly string[] }).finalizers ?? [];
 export const hasFinalizer = (object: KubeObject, name: string): boolean => finalizersOf(object).includes(name);
 

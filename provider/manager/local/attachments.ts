@@ -1,11 +1,12 @@
 // Attaches and detaches local disks as their VolumeAttachments ask. It does the job of upstream's external-attacher, which saves each
 // machine an image and a process.
 
+import { messageOf } from "../../base/error-message.js";
 import { type KubeObject, keyOf, prefix } from "../../clients/kube/object.js";
 import type { LocalApi } from "../../clouds/local/api/client.js";
 import { localDriver } from "../../clouds/local/api/protocol.js";
 import type { Controller, FeatureContext } from "../feature.js";
-import { hasFinalizer, messageOf, must, setMetadata } from "./access.js";
+import { hasFinalizer, must, setMetadata } from "./access.js";
 
 const storage = "storage.k8s.io/v1";
 const finalizer = `${prefix}attachment`;

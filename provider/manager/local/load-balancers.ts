@@ -1,10 +1,11 @@
 // The local cloud's service controller: one load balancer for each Service of type LoadBalancer.
 import { isDeepStrictEqual } from "node:util";
+import { messageOf } from "../../base/error-message.js";
 import { type KubeObject, keyOf, prefix } from "../../clients/kube/object.js";
 import type { LocalApi } from "../../clouds/local/api/client.js";
 import type { BalancerInfo } from "../../clouds/local/api/protocol.js";
 import type { Controller, FeatureContext, FeatureFactory } from "../feature.js";
-import { apiOf, hasFinalizer, messageOf, must, setMetadata } from "./access.js";
+import { apiOf, hasFinalizer, must, setMetadata } from "./access.js";
 import { backendsOf, balancerName, requestFor, wantsBalancer } from "./service.js";
 
 /** Not Kubernetes' own finalizer, which other controllers of this cluster may also set and remove. */

@@ -1,5 +1,7 @@
 // One shard's meter. It needs no leader election. Every record in memory descends from one stored version and from observations made
 // after that version was read, and is written only over that version. So a restart or a second meter loses a write at worst.
+
+import { messageOf } from "../../base/error-message.js";
 import { inParallel } from "../../base/parallel.js";
 import type { KubeClient } from "../../clients/kube/client.js";
 import { type KubeObject, keyOf } from "../../clients/kube/object.js";
@@ -30,8 +32,6 @@ interface Entry {
   /** When that version was read or written. A meter that lost a write waits a full period, so that the other keeps winning. */
   syncedAt: number;
 }
-
-const messageOf = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause));
 
 export class Meter {
   private readonly entries = new Map<string, Entry>();

@@ -1,9 +1,10 @@
 // One observation of every cluster of a shard: four lists and one request to each kubelet, however many clusters there are.
 // All of it comes from the management cluster, so nothing that a tenant can write changes a bill.
 import { memberSelector } from "../../../constructs/spec/hosted-names.js";
+import { isRecord } from "../../base/json.js";
 import { inParallel } from "../../base/parallel.js";
 import type { KubeClient } from "../../clients/kube/client.js";
-import { configMap, isRecord, type KubeObject } from "../../clients/kube/object.js";
+import { configMap, type KubeObject } from "../../clients/kube/object.js";
 import { parseQuantity } from "../../clients/kube/quantity.js";
 import { moveConfigMap } from "../../cluster/hosted/move/request.js";
 import { groupBy, nodeOf, serves } from "../../cluster/hosted/shard/pods.js";

@@ -2,6 +2,7 @@
 // replace the machine. The NotReady time is computed at refresh, so Terraform's two plan calls agree.
 
 import { revisionOf } from "../../../constructs/blueprint/machine-spec.js";
+import { count } from "../../base/plural.js";
 import { dueForRepair } from "../../cluster/lifecycle/rollout/repair.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
@@ -33,6 +34,6 @@ export function repairWarning(value: ObjectValue): Diagnostic {
   return warning(
     "node-auto-repair",
     "Auto-repair replaces NotReady nodes",
-    `${describePool(value)}: node_repair_config replaces machines whose Nodes have been NotReady for ${minutes} minute${minutes === 1 ? "" : "s"}. ${order}`,
+    `${describePool(value)}: node_repair_config replaces machines whose Nodes have been NotReady for ${count(minutes, "minute")}. ${order}`,
   );
 }

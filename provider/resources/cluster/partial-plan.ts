@@ -3,9 +3,10 @@
 import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
 import { certainProblems } from "../../../constructs/spec/deferred.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
+import type { Json } from "../../base/json.js";
 import { clusterInputs } from "../../composite/attributes.js";
 import { evaluateCluster } from "../../composite/evaluate.js";
-import { type Json, plainInputs, problemDiagnostics, riskWarnings } from "../../composite/input.js";
+import { plainInputs, problemDiagnostics, riskWarnings } from "../../composite/input.js";
 import { parseStoredSpec } from "../../composite/stored-spec.js";
 import {
   incompletePlanWarning,

@@ -1,8 +1,9 @@
 // Remembers the clusters that `validate` has seen. Terraform hides other resources' attributes during validation, so a node group does not
 // know its cluster. It can still get a warning if it is invalid for every cluster in the configuration.
 
+import type { Json } from "../../base/json.js";
 import { forGroups } from "../../composite/evaluate.js";
-import { type Json, parseSpec, problemDiagnostics } from "../../composite/input.js";
+import { parseSpec, problemDiagnostics } from "../../composite/input.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
 

@@ -1,8 +1,9 @@
 // estimated_monthly_cost of the managed resources. It follows from the inputs alone, so it is known at plan time.
 import { estimateCost, estimateNodeGroupCost } from "../../../constructs/iaas/cost/estimate.js";
 import type { MonthlyCost } from "../../../constructs/spec/cost.js";
+import type { Json } from "../../base/json.js";
 import { clusterInputs, nodeGroupInputs } from "../../composite/attributes.js";
-import { type Json, plainInputs } from "../../composite/input.js";
+import { plainInputs } from "../../composite/input.js";
 import { clusterType } from "../../composite/resource-types.js";
 import { parsePartly, partlyKnown } from "../../composite/unknown-inputs.js";
 import type { Resource } from "../../terraform/framework/resource.js";

@@ -1,8 +1,8 @@
 // The `handle` attribute, which passes a cluster to its node groups. `spec` is known with the cluster's inputs, so that a group can list its
 // objects before the cluster exists. `trust` holds the values known only after apply, such as keys and IDs.
 import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
+import type { Json } from "../../base/json.js";
 import { attributeJson } from "../../base/json-text.js";
-import type { Json } from "../../composite/input.js";
 import { attributeAt, type LookUp } from "../../composite/resolve.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import { hasUnknown, isUnknown, type ObjectValue, type Unknown, unknown, type Value } from "../../terraform/framework/value.js";

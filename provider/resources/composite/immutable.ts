@@ -3,6 +3,7 @@ import { zoneOf } from "../../../constructs/blueprint/spread.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import type { Problem } from "../../../constructs/spec/problem.js";
 import { clusterSchema, follow, isMap, memberOf, type SchemaNode } from "../../../constructs/spec/schema.js";
+import { isRecord } from "../../base/json.js";
 
 /** A new name or cloud replaces the cluster. Changes to other immutable settings are rejected. */
 export const isOtherCluster = (before: ClusterSpec, now: ClusterSpec): boolean =>
@@ -65,6 +66,3 @@ function shrunkDisks(before: ClusterSpec, now: ClusterSpec): readonly Problem[] 
   if (!(is < was)) return [];
   return [{ ...fixed(["control_plane", "etcd_volume", "size_gib"], was, is), message: "cannot be decreased", allowed: `${was} or more` }];
 }
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);

@@ -2,6 +2,7 @@
 // a pipeline can follow the log from its first line.
 import { appendFileSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
+import { messageOf } from "../../base/error-message.js";
 import { dataPath } from "../../composite/state/paths.js";
 import type { Context } from "../../terraform/framework/resource.js";
 
@@ -21,7 +22,7 @@ export function withLogFile(context: Context, path: string | null): Context {
         mkdirSync(dirname(path), { recursive: true });
         appendFileSync(path, `${new Date(context.clock.now()).toISOString()} ${typeof who === "string" ? `${who}: ` : ""}${message}\n`);
       } catch (cause) {
-        if (!warned) context.log("warn", `${path} cannot be written: ${cause instanceof Error ? cause.message : String(cause)}`);
+        if (!warned) context.log("warn", `${path} cannot be written: ${messageOf(cause)}`);
         warned = true;
       }
     },

@@ -1,6 +1,7 @@
 // Plan, apply and refresh of a managed resource's objects.
 import { randomUUID } from "node:crypto";
 import { mappingOf } from "../../../constructs/iaas/registry.js";
+import { messageOf } from "../../base/error-message.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import { Account } from "../../composite/account.js";
 import type { Action } from "../../composite/change.js";
@@ -176,7 +177,7 @@ export async function applyWork(wanted: Desired, options: WorkOptions): Promise<
 
 /** Converts an exception to a diagnostic, so that the objects created so far still reach the state. */
 function crashResult(cause: unknown, { log }: Context): Reconciled {
-  const message = cause instanceof Error ? cause.message : String(cause);
+  const message = messageOf(cause);
   log("error", `the apply failed unexpectedly: ${cause instanceof Error ? (cause.stack ?? message) : message}`);
   const detail = `The apply failed unexpectedly: ${message}. Everything created so far is in the state. This is a bug; please report it with the stack trace from the log (TF_LOG=error).`;
   return { did: new Map(), pending: [], reasons: [], rounds: 0, diagnostics: [error("provider-bug", "Internal provider error", detail)] };

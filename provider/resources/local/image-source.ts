@@ -5,6 +5,7 @@ import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { componentImages } from "../../../constructs/spec/component-images.js";
+import { messageOf } from "../../base/error-message.js";
 import { cacheRoot } from "../../clients/mirror/cache.js";
 import { mirrorExtraImages } from "../../clients/mirror/extra-images.js";
 import { imageArchive } from "../../clients/mirror/image-archive.js";
@@ -27,7 +28,7 @@ async function archiveOf(engine: Engine, reference: string, root: string, contex
     throw new EngineError(context.signal.aborted ? "stopped" : "refused", {
       code: "local-image-unavailable",
       what: `Cannot get the image ${reference}`,
-      detail: cause instanceof Error ? cause.message : String(cause),
+      detail: messageOf(cause),
       fix: `Check the name and tag. For a private or locally built image, put it into the Docker Engine first: docker pull ${reference}`,
       cause,
     });

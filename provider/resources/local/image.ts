@@ -1,4 +1,6 @@
 // Builds the machine image if it is missing or from another honest-paas release. Machines and load balancers wait for the build.
+
+import { messageOf } from "../../base/error-message.js";
 import type { Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import type { Context } from "../../terraform/framework/resource.js";
@@ -32,7 +34,7 @@ export async function ensureImage(engine: Engine, tag: string, context: Context)
       throw new EngineError("refused", {
         code: "local-image-build-failed",
         what: `Cannot build the machine image ${tag}`,
-        detail: cause instanceof Error ? cause.message : String(cause),
+        detail: messageOf(cause),
         fix: "Run honest-paas image build to see each step.",
         cause,
       });

@@ -1,5 +1,6 @@
 // Puts the Node.js image into the Docker Engine, for the container of honest_local_api.
 import { componentImages } from "../../../constructs/spec/component-images.js";
+import { messageOf } from "../../base/error-message.js";
 import { cacheRoot } from "../../clients/mirror/cache.js";
 import { mirrorExtraImages } from "../../clients/mirror/extra-images.js";
 import type { MirroredImage } from "../../clients/mirror/oci.js";
@@ -24,7 +25,7 @@ export async function loadNodeImage(engine: Engine, tag: string, context: Contex
     throw new EngineError(context.signal.aborted ? "stopped" : "refused", {
       code: "local-image-unavailable",
       what: `Cannot get the image ${reference}`,
-      detail: cause instanceof Error ? cause.message : String(cause),
+      detail: messageOf(cause),
       fix: `Put it into the Docker Engine first: docker pull ${reference}`,
       cause,
     });

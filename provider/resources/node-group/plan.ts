@@ -3,11 +3,12 @@
 import { poolName } from "../../../constructs/spec/original-name.js";
 import { isAutoscaled } from "../../../constructs/spec/rules/autoscaling.js";
 import { defaultVersion } from "../../../constructs/spec/version.js";
+import type { Json } from "../../base/json.js";
 import { nodeGroupInputs } from "../../composite/attributes.js";
 import { evaluateGroup } from "../../composite/evaluate.js";
 import { outsideOf } from "../../composite/graph.js";
 import { poolOf, rememberedName, rememberedPlacement } from "../../composite/group-memory.js";
-import { hasUnknownInput, type Json, parseSpec, plainInputs, problemDiagnostics } from "../../composite/input.js";
+import { hasUnknownInput, parseSpec, plainInputs, problemDiagnostics } from "../../composite/input.js";
 import { empty, storedInventoryOf } from "../../composite/state/checkpoint.js";
 import { checkpointFolderOf } from "../../composite/state/paths.js";
 import { parseStoredSpec } from "../../composite/stored-spec.js";

@@ -1,8 +1,8 @@
 // honest_node_group: a group of workers as one Terraform resource.
 
+import type { Json } from "../../base/json.js";
 import { nodeGroupInputs } from "../../composite/attributes.js";
 import { poolOf } from "../../composite/group-memory.js";
-import type { Json } from "../../composite/input.js";
 import { nodeGroupType } from "../../composite/resource-types.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import { readHandle } from "../composite/handle.js";

@@ -1,8 +1,9 @@
 // Who may call a route of /api/v1.
+
+import type { Json } from "../../base/json.js";
 import type { Change } from "../clusters/change.js";
 import { type Caller, Scope } from "../clusters/scope.js";
 import { transact } from "../clusters/transact.js";
-import type { Json } from "../core/model.js";
 import { type Action, authorize, principalArn, type WideAction } from "../core/permissions.js";
 import { type AuditEvent, audit } from "../store/audit.js";
 import { authorizeWide, callerIn, type Identity, identify } from "../tenancy/identity.js";

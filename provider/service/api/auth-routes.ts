@@ -5,6 +5,7 @@ import { type Context, Hono } from "hono";
 import { deleteCookie, getCookie, setCookie } from "hono/cookie";
 import { html } from "hono/html";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
+import { messageOf } from "../../base/error-message.js";
 import type { IssuerClients } from "../auth/issuer-client.js";
 import { beginSignIn, finishSignIn, type Pending, pendingSeconds, type Terminal } from "../auth/sign-in.js";
 import { type CodeExchange, createCode, redeemCode } from "../auth/terminal.js";
@@ -12,7 +13,6 @@ import { readBody } from "../aws/body.js";
 import type { Limits } from "../clusters/limits.js";
 import type { Service } from "../clusters/service.js";
 import { invalid, Refusal } from "../core/errors.js";
-import { errorText } from "../core/log.js";
 import { audit } from "../store/audit.js";
 import { namePattern } from "../tenancy/declaration-schema.js";
 import { userName } from "../tenancy/identity.js";
@@ -138,7 +138,7 @@ export function authRoutes(service: Service, clients: IssuerClients, limits: Lim
       await audit(db, { projectId: null, organizationId: issuer.organization_id, ...event });
     }
     const { status, code, message } = apiErrorOf(cause, requestId);
-    if (status >= 500) log("error", "sign-in failed", { request_id: requestId, error: errorText(cause) });
+    if (status >= 500) log("error", "sign-in failed", { request_id: requestId, error: messageOf(cause) });
     if (terminal) return http.redirect(toTerminal(terminal, { error: message }), 303);
     if (!/^\/auth\/(sign-in|callback)\//.test(http.req.path)) return http.json({ code, message }, status as ContentfulStatusCode);
     const body = html`<h1>Not signed in</h1><p>${message}</p><p><a href="/console">Back to the console</a></p>`;

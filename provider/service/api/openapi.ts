@@ -1,6 +1,6 @@
 // The OpenAPI document of a list of routes.
 import type { TSchema } from "@sinclair/typebox";
-import type { Json } from "../core/model.js";
+import type { Json } from "../../base/json.js";
 import { permissions } from "../core/permissions.js";
 import { sessionCookie } from "../tenancy/sessions.js";
 import { type AnyRoute, pathParams } from "./route.js";

@@ -2,7 +2,8 @@
 // in an issuer's own metadata, and redirects are not followed.
 import { createRemoteJWKSet, customFetch, type JWTVerifyGetKey } from "jose";
 import * as oidc from "openid-client";
-import { EnvHttpProxyAgent, fetch, type RequestInit } from "undici";
+import { fetch, type RequestInit } from "undici";
+import { createDispatcher } from "../../base/net/dispatcher.js";
 import type { IssuerHost } from "../core/project.js";
 import { hostOf, type Issuer } from "../tenancy/issuers.js";
 
@@ -14,8 +15,7 @@ const fetchFrom =
   async (url: string, init: object): Promise<Response> => {
     const host = hostOf(hosts, url);
     if (!host) throw new Error(`${URL.canParse(url) ? new URL(url).origin : "its URL"} is not among the operator's issuer_hosts`);
-    const trust = host.ca ? { ca: host.ca } : {};
-    const dispatcher = new EnvHttpProxyAgent({ connect: trust, requestTls: trust, maxResponseSize: mostBytes });
+    const dispatcher = createDispatcher({ ca: host.ca }, { maxResponseSize: mostBytes });
     try {
       const answer = await fetch(url, { ...(init as RequestInit), redirect: "error", dispatcher });
       const bytes = await answer.arrayBuffer();

@@ -1,10 +1,10 @@
 // STS AssumeRoleWithWebIdentity: a workload, such as a CI job, trades its OIDC token for a temporary key of a service account.
 import { decodeJwt, errors, type JWTPayload, jwtVerify } from "jose";
+import type { Json } from "../../base/json.js";
 import type { Limits } from "../clusters/limits.js";
 import type { Service } from "../clusters/service.js";
 import { Refusal } from "../core/errors.js";
 import { checkText } from "../core/json.js";
-import type { Json } from "../core/model.js";
 import { audit } from "../store/audit.js";
 import { accountsOf, trusts } from "../tenancy/accounts.js";
 import { type Issuer, issuersOf } from "../tenancy/issuers.js";

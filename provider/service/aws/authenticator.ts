@@ -1,11 +1,11 @@
 // The token webhook of the clusters' API servers.
 import type { HttpBindings } from "@hono/node-server";
 import { Hono } from "hono";
+import { messageOf } from "../../base/error-message.js";
 import { Scope } from "../clusters/scope.js";
 import type { Service } from "../clusters/service.js";
 import { accessEntryOf, type KubernetesUser, kubernetesUser } from "../core/access.js";
 import { Refusal } from "../core/errors.js";
-import { errorText } from "../core/log.js";
 import { principalArn } from "../core/permissions.js";
 import { isUnavailable } from "../store/database.js";
 import { readBody } from "./body.js";
@@ -47,7 +47,7 @@ export function authenticatorRoutes(service: Service, verifier: Verifier): Hono<
   // Unlike a refusal, the API server does not cache an error.
   return app.onError((cause, http) => {
     if (cause instanceof Refusal) return http.text(`${cause.message}\n`, cause.kind === "too-large" ? 413 : 400);
-    service.log("error", "token review failed", { error: errorText(cause) });
+    service.log("error", "token review failed", { error: messageOf(cause) });
     return http.text("The token could not be checked.\n", isUnavailable(cause) ? 503 : 500);
   });
 }

@@ -1,6 +1,7 @@
 // The one table of what happens to each field of a request. It is enforced here, and docs/service/fields.md is generated from it.
+
+import type { Json } from "../../base/json.js";
 import { invalid } from "../core/errors.js";
-import type { Json } from "../core/model.js";
 
 /** honored: it changes the cluster. recorded: it is stored and returned, and has no effect. refused: an error, unless it is off or empty. */
 export type Treatment = "honored" | "recorded" | "refused";

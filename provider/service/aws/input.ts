@@ -1,8 +1,8 @@
 // Builds an operation's input from path, query and body, and validates it against the model.
 import { Ajv, type ValidateFunction } from "ajv";
+import type { Json } from "../../base/json.js";
 import { invalid, Refusal } from "../core/errors.js";
 import { checkText } from "../core/json.js";
-import type { Json } from "../core/model.js";
 import { schemaProblem } from "../core/schema-problem.js";
 import { type Inputs, routes, type Schema } from "./gen/eks.js";
 import type { RawRequest } from "./signature.js";

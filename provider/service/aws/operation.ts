@@ -1,8 +1,9 @@
 // The shape of an EKS operation's handler.
+
+import type { Json } from "../../base/json.js";
 import type { Change } from "../clusters/change.js";
 import type { Scope } from "../clusters/scope.js";
 import type { Service } from "../clusters/service.js";
-import type { Json } from "../core/model.js";
 import type { Action } from "../core/permissions.js";
 import type { FieldTable } from "./fields.js";
 import type { Inputs } from "./gen/eks.js";

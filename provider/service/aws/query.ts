@@ -1,10 +1,11 @@
 // The parts of STS, IAM and EC2 that EKS clients and Terraform's data sources call. They speak AWS's query protocol: a form in, XML out.
 import { XMLBuilder } from "fast-xml-parser";
+import type { Json } from "../../base/json.js";
 import { Scope } from "../clusters/scope.js";
 import type { Service } from "../clusters/service.js";
 import { transact } from "../clusters/transact.js";
 import { Refusal } from "../core/errors.js";
-import { type Json, objectAt } from "../core/model.js";
+import { objectAt } from "../core/model.js";
 import { type Action, type Principal, principalArn } from "../core/permissions.js";
 import { requireNoStronger } from "../tenancy/accounts.js";
 import { createKey, findCaller, type KnownKey } from "../tenancy/keys.js";

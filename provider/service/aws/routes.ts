@@ -2,6 +2,7 @@
 import { randomUUID } from "node:crypto";
 import type { HttpBindings } from "@hono/node-server";
 import { type Context, Hono } from "hono";
+import type { Json } from "../../base/json.js";
 import type { IssuerClients } from "../auth/issuer-client.js";
 import { assumeWithToken, webIdentityOperation } from "../auth/web-identity.js";
 import type { Limits } from "../clusters/limits.js";
@@ -9,7 +10,6 @@ import { Scope } from "../clusters/scope.js";
 import type { Service } from "../clusters/service.js";
 import { transact } from "../clusters/transact.js";
 import { invalid, Refusal } from "../core/errors.js";
-import type { Json } from "../core/model.js";
 import { authorize } from "../core/permissions.js";
 import type { KnownKey } from "../tenancy/keys.js";
 import { readBody } from "./body.js";

@@ -1,9 +1,10 @@
 // Finds what is billed in a Terraform state: the objects that exist, not those that a spec asks for.
 import { pricedTypes } from "../../../constructs/iaas/cost/charges.js";
+import type { Json } from "../../base/json.js";
 import type { StoredInventory } from "../../composite/state/checkpoint.js";
 import type { Meter } from "../../fleet/billing/charges.js";
 import { addressOf } from "../core/configuration.js";
-import type { Json, Resource, Tags } from "../core/model.js";
+import type { Resource, Tags } from "../core/model.js";
 import type { StateEntry } from "../core/state.js";
 import { isOfAddress } from "../network/stack.js";
 import type { Address } from "../store/tenancy-tables.js";

@@ -1,9 +1,10 @@
 // The operator's dated prices.
+
+import type { Json } from "../../base/json.js";
 import { UserError } from "../../base/user-error.js";
 import { formatDecimal } from "../../fleet/billing/decimal.js";
 import { hostedMeters } from "../../fleet/billing/hosted.js";
 import { type PriceList, parsePricing, priceListAt } from "../../fleet/billing/prices.js";
-import type { Json } from "../core/model.js";
 import type { Database } from "../store/database.js";
 import { flatMeters, machineMeter, spotMeter } from "./metered.js";
 

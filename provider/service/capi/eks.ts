@@ -1,5 +1,7 @@
 // The few calls of the service's EKS API that the provider makes. AWS's SDK would add megabytes to the CLI.
 import { AwsV4Signer } from "aws4fetch";
+import { fetch } from "undici";
+import { createDispatcher } from "../../base/net/dispatcher.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import type { Taint } from "./objects.js";
 
@@ -64,8 +66,13 @@ export function eksClient({ endpoint, ...key }: Account, stop: AbortSignal) {
     const body = input ? JSON.stringify(input) : null;
     const { url, headers } = await new AwsV4Signer({ url: endpoint + path, method, body, service: "eks", ...key }).sign();
     const [response, text] = await withTimeLimit(30_000, stop, async (signal) => {
-      const answer = await fetch(url, { method, headers, body, signal, redirect: "error" });
-      return [answer, await answer.text()] as const;
+      const dispatcher = createDispatcher();
+      try {
+        const answer = await fetch(url, { method, headers: [...headers], body, signal, redirect: "error", dispatcher });
+        return [answer, await answer.text()] as const;
+      } finally {
+        await dispatcher.destroy();
+      }
     }).catch((cause: Error) => {
       throw new EksError("ServiceUnreachable", `Cannot reach the service at ${endpoint}: ${((cause.cause ?? cause) as Error).message}`);
     });

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parse } from "yaml";
+import { isRecord } from "../../base/json.js";
 import { UserError } from "../../base/user-error.js";
-import { isRecord } from "../../clients/kube/object.js";
 import type { Credentials } from "../../manager/account.js";
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,8 +1,9 @@
 // The management clusters in which hosted control planes run. Their handles hold a CA key, so they are encrypted and never leave a runner.
 import type { ShardHandleSpec } from "../../../constructs/spec/gen/spec.js";
+import type { Json } from "../../base/json.js";
 import { UserError } from "../../base/user-error.js";
 import { issueCertificate } from "../../clients/pki/certificate.js";
-import { type Json, objectAt } from "../core/model.js";
+import { objectAt } from "../core/model.js";
 import { handleVariable, managementClusterOf } from "../core/offerings.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";

@@ -1,6 +1,8 @@
 // Hides the operator's secrets in a spec that a tenant reads.
-import { secretNames } from "../../composite/attributes.js";
-import type { Json, Resource } from "../core/model.js";
+
+import { secretNames } from "../../../constructs/spec/secrets.js";
+import type { Json } from "../../base/json.js";
+import type { Resource } from "../core/model.js";
 
 /** The operator's settings can hold credentials, and every member of the project can read this HCL. */
 const hiddenFields = [...secretNames, "user_data_parts", "addons", "restore", "mirror", "credentials", "cni_values"];

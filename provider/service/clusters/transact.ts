@@ -1,8 +1,8 @@
 // The one transaction of a request that changes something: role, idempotency, the change, validation, quota, audit and enqueue.
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
+import type { Json } from "../../base/json.js";
 import { invalid, Refusal } from "../core/errors.js";
-import type { Json } from "../core/model.js";
 import { type Action, authorize, principalArn } from "../core/permissions.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";

@@ -1,12 +1,13 @@
 // Renders a cluster and its parts as the Terraform configuration that the service runs.
 
+import { Expression, hclBlock } from "../../../constructs/iaas/hcl.js";
 import { mappings } from "../../../constructs/iaas/registry.js";
 import { findRelease } from "../../../constructs/spec/addon-catalogue.js";
+import type { Json } from "../../base/json.js";
 import { accessEntryOf, roleBindings } from "./access.js";
-import { Expression, hclBlock } from "./hcl.js";
 import { merged } from "./json.js";
 import { withEffectiveWindow } from "./maintenance.js";
-import { type Json, objectAt, type Resource } from "./model.js";
+import { objectAt, type Resource } from "./model.js";
 import { handleVariable, managementClusterOf, withHandle } from "./offerings.js";
 import { isLocal } from "./project.js";
 
@@ -70,7 +71,7 @@ export function renderConfiguration(cluster: Resource, parts: readonly Resource[
   const hosted = managementClusterOf(cluster.config.spec) !== undefined;
   const afterGroups = groups.length > 0 ? groups.map((group) => new Expression(String(addressOf(group)))) : null;
   return [
-    `terraform {\n${hclBlock("required_providers", requiredProviders(cluster), "  ")}}\n`,
+    `terraform {\n${hclBlock("required_providers", requiredProviders(cluster), { indent: "  " })}}\n`,
     ...(hosted ? [hclBlock(`variable "${handleVariable}"`, { type: new Expression("string"), sensitive: true })] : []),
     hclBlock(
       'resource "honest_cluster" "this"',

@@ -1,15 +1,15 @@
 // Plain-data helpers.
-import { invalid } from "./errors.js";
-import type { Json } from "./model.js";
 
-const isObject = (value: unknown): value is Json => typeof value === "object" && value !== null && !Array.isArray(value);
+import type { Json } from "../../base/json.js";
+import { isRecord } from "../../base/json.js";
+import { invalid } from "./errors.js";
 
 /** Objects are merged key by key, and everything else in `over` replaces. An undefined value changes nothing. */
 export function merged(base: Json, over: Json): Json {
   const given = Object.entries(over).flatMap(([key, value]) => {
     if (value === undefined) return [];
     const below = Object.hasOwn(base, key) ? base[key] : undefined;
-    return [[key, isObject(value) ? merged(isObject(below) ? below : {}, value) : value] as const];
+    return [[key, isRecord(value) ? merged(isRecord(below) ? below : {}, value) : value] as const];
   });
   return { ...base, ...Object.fromEntries(given) };
 }

@@ -6,5 +6,3 @@ export const jsonLog =
   (write: (line: string) => void): Log =>
   (level, message, fields = {}) =>
     write(JSON.stringify({ time: new Date().toISOString(), level, message, ...fields }));
-
-export const errorText = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause));

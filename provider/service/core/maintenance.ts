@@ -1,6 +1,7 @@
 // The changes that the service starts by itself, and when it may.
 import { parseVersion } from "../../../constructs/spec/version.js";
-import { currentConfig, isPending, type Json, objectAt, type Resource } from "./model.js";
+import type { Json } from "../../base/json.js";
+import { currentConfig, isPending, objectAt, type Resource } from "./model.js";
 
 /** The cluster and its node groups. */
 export const withMachines = (resources: readonly Resource[]): readonly Resource[] =>

@@ -1,6 +1,6 @@
 // What the service keeps about a cluster, independent of any API.
+import type { Json } from "../../base/json.js";
 
-export type Json = Readonly<Record<string, unknown>>;
 export type Tags = Readonly<Record<string, string>>;
 
 export type Kind = "cluster" | "node-group" | "addon" | "identity-provider" | "access-entry";

@@ -1,6 +1,8 @@
 // Offerings: the kinds of cluster that a project's tenants can choose, such as a dedicated or a hosted control plane.
+
+import type { Json } from "../../base/json.js";
 import { invalid } from "./errors.js";
-import { type Json, objectAt, type Tags } from "./model.js";
+import { objectAt, type Tags } from "./model.js";
 import type { ProjectSettings } from "./project.js";
 
 export const offeringTag = "honest-paas/offering";

@@ -1,5 +1,5 @@
 // A project: one cloud account, and the operator's settings for everything that tenants cannot choose.
-import type { Json } from "./model.js";
+import type { Json } from "../../base/json.js";
 
 export const quotaNames = ["clusters", "machines", "cpus", "memory_gib", "disk_gib", "addresses"] as const;
 /** Machines are the control plane nodes, plus each node group at its maximum size and its surge. Disks are their volumes. */

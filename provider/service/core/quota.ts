@@ -4,8 +4,9 @@ import { withDefaults } from "../../../constructs/spec/defaults.js";
 import type { ClusterInput, NodeGroupSpec } from "../../../constructs/spec/gen/spec.js";
 import { hasMachines } from "../../../constructs/spec/hosted.js";
 import { normalize } from "../../../constructs/spec/normalize.js";
+import type { Json } from "../../base/json.js";
 import { Refusal } from "./errors.js";
-import type { Json, Resource } from "./model.js";
+import type { Resource } from "./model.js";
 import { type MachineSize, type ProjectSettings, type Quota, quotaNames } from "./project.js";
 
 type Counted = Pick<Resource, "cluster_id" | "kind" | "config" | "applied">;

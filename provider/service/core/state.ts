@@ -1,5 +1,7 @@
 // Reads the few facts that the service needs from a Terraform state.
-import type { Json, Outputs } from "./model.js";
+
+import type { Json } from "../../base/json.js";
+import type { Outputs } from "./model.js";
 
 export interface StateEntry {
   readonly attributes: Json;

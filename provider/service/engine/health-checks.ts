@@ -1,10 +1,10 @@
 // The health check of every cluster in a shard. It takes no lease, so it goes on during a run.
 import { isDeepStrictEqual } from "node:util";
 import { sql } from "kysely";
+import { messageOf } from "../../base/error-message.js";
 import type { Access } from "../../clients/kube/access.js";
 import { clusterAddress } from "../core/configuration.js";
 import { healthAfter } from "../core/health.js";
-import { errorText } from "../core/log.js";
 import { withMachines } from "../core/maintenance.js";
 import type { Resource } from "../core/model.js";
 import { managementClusterOf } from "../core/offerings.js";
@@ -119,7 +119,7 @@ export function healthChecks(schedules: Schedules): () => Promise<void> {
     for (let batch = await claimDue(schedules, before); batch.length > 0 && !shutdown.aborted; batch = await claimDue(schedules, before))
       await Promise.all(
         batch.map(({ cluster_id: id, health_at: at }) =>
-          check(schedules, known, id, at).catch((cause) => log("warn", "health check failed", { cluster_id: id, error: errorText(cause) })),
+          check(schedules, known, id, at).catch((cause) => log("warn", "health check failed", { cluster_id: id, error: messageOf(cause) })),
         ),
       );
   };

@@ -1,12 +1,12 @@
 // Fetches the meters of hosted control planes from each management cluster. One runner of the service does it, once an hour.
 import { sql } from "kysely";
+import { messageOf } from "../../base/error-message.js";
 import { connect } from "../../clients/kube/client.js";
 import { issueClient } from "../../clients/pki/issue.js";
 import { readUsage } from "../../cluster/hosted/usage/read.js";
 import { monthOf } from "../../fleet/billing/period.js";
 import { recordHostedUsage } from "../billing/hosted.js";
 import { findHandle } from "../clusters/management-clusters.js";
-import { errorText } from "../core/log.js";
 import { secondsFromNow } from "../store/lease.js";
 import type { Schedules } from "./health-checks.js";
 
@@ -35,6 +35,6 @@ export async function collectHostedUsage(schedules: Schedules): Promise<void> {
     .execute();
   for (const { name } of due)
     await collect(schedules, name).catch((cause) =>
-      log("warn", "cannot read hosted usage", { management_cluster: name, error: errorText(cause) }),
+      log("warn", "cannot read hosted usage", { management_cluster: name, error: messageOf(cause) }),
     );
 }

@@ -1,7 +1,7 @@
 // Makes the plan that a person asked for. It writes nothing but its result, so it needs no lease: an apply checks the state's version.
 
+import { messageOf } from "../../base/error-message.js";
 import { handleEnvironment } from "../clusters/management-clusters.js";
-import { errorText } from "../core/log.js";
 import type { RunStorage } from "../run/port.js";
 import { whileUnavailable } from "../store/database.js";
 import { finishPlan, type Plan, type PlanResult, readPlan, stateVersion } from "../store/plans.js";
@@ -49,7 +49,7 @@ export async function makePlan(planner: Planner, id: string): Promise<void> {
     const plan = await readPlan(db, cipher, row.project_id, id);
     if (!plan || plan.result || plan.expired) return;
     const result = await resultOf(planner, cipher, plan).catch((cause: unknown) => {
-      log("warn", "plan failed", { plan: id, error: errorText(cause) });
+      log("warn", "plan failed", { plan: id, error: messageOf(cause) });
       return null;
     });
     const interrupted = { code: "plan-interrupted", message: "The runner could not finish the plan. Plan again." };

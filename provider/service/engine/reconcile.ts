@@ -1,8 +1,8 @@
 // Brings one cluster to what its requests ask for. All its input is in the database, so any runner can repeat it at any point.
 import { systemClock } from "../../base/clock.js";
+import { messageOf } from "../../base/error-message.js";
 import { recordUsage } from "../billing/intervals.js";
 import { clusterItems } from "../billing/metered.js";
-import { errorText } from "../core/log.js";
 import { isPending, kindNames } from "../core/model.js";
 import { type JobResult, jobOf, judge, preparationOf, type Snapshot, type Verdict } from "../core/reconcile.js";
 import { stateEntries } from "../core/state.js";
@@ -72,7 +72,7 @@ async function pass(reconciler: Reconciler, { clusterId, projectId }: Lease, { f
 
   const begun = performance.now();
   const seconds = (): number => Math.round(performance.now() - begun) / 1_000;
-  const events = eventWriter(reconciler.db, clusterId, (cause) => log("warn", "progress was not stored", { error: errorText(cause) }));
+  const events = eventWriter(reconciler.db, clusterId, (cause) => log("warn", "progress was not stored", { error: messageOf(cause) }));
   const progress = (line: string): void => {
     log("info", line, about);
     events.add("line", line);

@@ -3,9 +3,9 @@ import { setMaxListeners } from "node:events";
 import { sql } from "kysely";
 import semver from "semver";
 import { systemClock } from "../../base/clock.js";
+import { messageOf } from "../../base/error-message.js";
 import { barrierType } from "../../composite/resource-types.js";
 import { changeLines } from "../core/health.js";
-import { errorText } from "../core/log.js";
 import type { JobResult, Snapshot } from "../core/reconcile.js";
 import { serviceActor } from "../fleet/own-change.js";
 import { acceptRelease } from "../fleet/shards.js";
@@ -109,7 +109,7 @@ export async function startShardRunner(options: RunnerOptions): Promise<Runner> 
   let verifyAt = 0;
   const loop = (async () => {
     while (!stop.signal.aborted) {
-      const seconds = await step().catch((cause: unknown) => log("warn", "release check failed", { error: errorText(cause) }));
+      const seconds = await step().catch((cause: unknown) => log("warn", "release check failed", { error: messageOf(cause) }));
       await systemClock.sleep((seconds ?? leaseSeconds / 4) * 1_000, stop.signal);
     }
   })();

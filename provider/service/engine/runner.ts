@@ -4,9 +4,10 @@ import { setMaxListeners } from "node:events";
 import { DBOS } from "@dbos-inc/dbos-sdk";
 import { sql } from "kysely";
 import { systemClock } from "../../base/clock.js";
+import { messageOf } from "../../base/error-message.js";
 import { UserError } from "../../base/user-error.js";
 import { closeInvoices } from "../billing/invoices.js";
-import { errorText, type Log } from "../core/log.js";
+import type { Log } from "../core/log.js";
 import { type Database, whileUnavailable } from "../store/database.js";
 import { secondsFromNow } from "../store/lease.js";
 import {
@@ -44,7 +45,7 @@ export interface Runner {
 export const migrateEngine = (databaseUrl: string): Promise<void> => DBOS.migrate(databaseUrl);
 
 function engineLogger(log: Log) {
-  const at = (level: "warn" | "error") => (entry: unknown) => log(level, errorText(entry), { source: "dbos" });
+  const at = (level: "warn" | "error") => (entry: unknown) => log(level, messageOf(entry), { source: "dbos" });
   return { debug: () => undefined, info: () => undefined, warn: at("warn"), error: at("error") };
 }
 
@@ -53,7 +54,7 @@ function registerReconcile(reconciler: Reconciler, running: Set<Promise<unknown>
   const { db, log, leaseSeconds, shutdown } = reconciler;
   const attempt = (clusterId: string): Promise<Next> => {
     const work = reconcile(reconciler, clusterId).catch((cause: unknown): Next => {
-      log("error", "reconcile failed and will be repeated", { cluster_id: clusterId, error: errorText(cause) });
+      log("error", "reconcile failed and will be repeated", { cluster_id: clusterId, error: messageOf(cause) });
       return "later";
     });
     running.add(work);
@@ -85,7 +86,7 @@ function registerFleetWork(schedules: Schedules, running: Set<Promise<unknown>>,
   const steps = { [driftWorkflow]: checkDrift, [rolloutWorkflow]: advanceRollout, [planWorkflow]: makePlan };
   for (const [name, step] of Object.entries(steps)) {
     const attempt = (id: string, tick: number): Promise<void> => {
-      const work = step(schedules, id, tick).catch((cause) => schedules.log("warn", `${name} failed`, { id, error: errorText(cause) }));
+      const work = step(schedules, id, tick).catch((cause) => schedules.log("warn", `${name} failed`, { id, error: messageOf(cause) }));
       running.add(work);
       return work.finally(() => running.delete(work));
     };
@@ -194,7 +195,7 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
 
   const every = async (ms: number, what: string, work: () => Promise<void>): Promise<void> => {
     while (!stopped.signal.aborted) {
-      await work().catch((cause: unknown) => log("warn", `${what} failed`, { error: errorText(cause) }));
+      await work().catch((cause: unknown) => log("warn", `${what} failed`, { error: messageOf(cause) }));
       await systemClock.sleep(ms, stopped.signal);
     }
   };

@@ -1,7 +1,8 @@
 // Floating addresses: public addresses of a project, which outlive the clusters whose endpoint they are.
 import { sql } from "kysely";
+import type { Json } from "../../base/json.js";
 import { invalid, Refusal } from "../core/errors.js";
-import type { Json, Tags } from "../core/model.js";
+import type { Tags } from "../core/model.js";
 import { isLocal, type Project } from "../core/project.js";
 import type { Database } from "../store/database.js";
 import { activeNetwork, requestRun } from "./networks.js";

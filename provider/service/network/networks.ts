@@ -2,8 +2,9 @@
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { formatCidr, parseCidr } from "../../../constructs/spec/cidr.js";
+import type { Json } from "../../base/json.js";
 import { Refusal } from "../core/errors.js";
-import { type Json, objectAt } from "../core/model.js";
+import { objectAt } from "../core/model.js";
 import { newSlug } from "../core/names.js";
 import { isLocal, type Project } from "../core/project.js";
 import type { Database } from "../store/database.js";

@@ -8,9 +8,10 @@ import { terraformJson } from "../../../constructs/iaas/terraform-json.js";
 import { parseCidr } from "../../../constructs/spec/cidr.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import { defaultVersion } from "../../../constructs/spec/version.js";
+import type { Json } from "../../base/json.js";
 import { type ParseResult, parseSpec } from "../../composite/input.js";
 import { merged } from "../core/json.js";
-import { type Json, objectAt } from "../core/model.js";
+import { objectAt } from "../core/model.js";
 import { isLocal, type NetworkSettings } from "../core/project.js";
 import type { StateEntry } from "../core/state.js";
 

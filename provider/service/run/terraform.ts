@@ -1,6 +1,7 @@
 // Runs a job with Terraform or OpenTofu in a private folder that is deleted afterwards. Nothing on the runner's disk outlives a job.
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import { changesSince, checkpointFiles } from "../../composite/state/replica.js";
 import { terraform } from "../../terraform/runner/terraform.js";
 import type { Job, JobResult } from "../core/reconcile.js";
@@ -17,7 +18,7 @@ export interface TerraformOptions {
   readonly plugins: string;
   /** The parent of the jobs' folders. */
   readonly folder: string;
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
 }
 
 /** All that Terraform inherits. The runner's own credentials, for the database or a cloud, are not among them. */

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import type { HttpBindings } from "@hono/node-server";
 import { Hono } from "hono";
+import { messageOf } from "../../base/error-message.js";
 import { UserError } from "../../base/user-error.js";
 import { apiRoutes } from "../api/app.js";
 import { authRoutes } from "../api/auth-routes.js";
@@ -12,7 +13,7 @@ import { Limits } from "../clusters/limits.js";
 import { createMetrics } from "../clusters/metrics.js";
 import type { Service } from "../clusters/service.js";
 import { consoleRoutes } from "../console/routes.js";
-import { errorText, type Log } from "../core/log.js";
+import type { Log } from "../core/log.js";
 import { startShardRunner } from "../engine/release.js";
 import type { RunnerOptions } from "../engine/runner.js";
 import { probeCluster } from "../fleet/probe.js";
@@ -64,7 +65,7 @@ export async function startService(options: ProcessOptions): Promise<Started> {
   const listeners: Pick<Listener, "close">[] = [];
   const app = new Hono<{ Bindings: HttpBindings }>().route("/", healthRoutes(db, metrics));
   app.onError((cause, http) => {
-    log("error", "request failed", { error: errorText(cause) });
+    log("error", "request failed", { error: messageOf(cause) });
     return isUnavailable(cause) ? http.text("PostgreSQL is not available\n", 503) : http.text("Internal error\n", 500);
   });
   const closeAll = () => Promise.all(listeners.map((listener) => listener.close()));

@@ -2,8 +2,9 @@
 import type { HttpBindings } from "@hono/node-server";
 import type { Hono } from "hono";
 import { systemClock } from "../../base/clock.js";
+import { messageOf } from "../../base/error-message.js";
 import { expiryOf, type Issued, issueCertificate } from "../../clients/pki/certificate.js";
-import { errorText, type Log } from "../core/log.js";
+import type { Log } from "../core/log.js";
 import type { Database } from "../store/database.js";
 import type { Vault } from "../store/vault.js";
 import { type Listener, listen } from "./listen.js";
@@ -53,7 +54,7 @@ export function listenOnGateways({ db, log, app, authority, port }: GatewayOptio
         (cause: NodeJS.ErrnoException) => {
           if (cause.code === "EADDRNOTAVAIL" || reported.has(host)) return;
           reported.add(host);
-          log("warn", "cannot listen for a local cluster's token reviews", { host, port, error: errorText(cause) });
+          log("warn", "cannot listen for a local cluster's token reviews", { host, port, error: messageOf(cause) });
         },
       );
   };

@@ -14,6 +14,7 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
+import type { Environment } from "../../base/environment.js";
 import { UserError } from "../../base/user-error.js";
 import { findPostgres, oldestPostgres, type Postgres } from "./postgres-programs.js";
 
@@ -22,7 +23,7 @@ const exec = promisify(execFile);
 export interface EmbeddedOptions {
   /** The data directory of the service. */
   readonly folder: string;
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   /** Installs PostgreSQL on the host or into `prefix`, or throws a UserError that says how to. */
   readonly install?: (prefix: string) => Promise<void>;
 }

@@ -1,7 +1,8 @@
 // Plans that a person reviews before an apply. They hold a configuration, so they are encrypted like states.
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
-import type { Issue, Json, PlannedChange } from "../core/model.js";
+import type { Json } from "../../base/json.js";
+import type { Issue, PlannedChange } from "../core/model.js";
 import type { Job, Snapshot } from "../core/reconcile.js";
 import type { Database } from "./database.js";
 import { secondsFromNow } from "./lease.js";

@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import { onPath } from "../../terraform/runner/find.js";
 
 export const oldestPostgres = 14;
@@ -22,7 +23,7 @@ function inspect(bin: string): readonly Postgres[] {
 }
 
 /** The usable installations, newest first. HONEST_PAAS_POSTGRES excludes all others. `own`: the prefix that `serve` installs into. */
-export function findPostgres(env: Readonly<Record<string, string | undefined>>, own: string): readonly Postgres[] {
+export function findPostgres(env: Environment, own: string): readonly Postgres[] {
   if (env.HONEST_PAAS_POSTGRES) return inspect(env.HONEST_PAAS_POSTGRES);
   const found = onPath("postgres", env);
   const folders = [

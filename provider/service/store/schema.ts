@@ -1,6 +1,7 @@
 // The tables as Kysely sees them. The migrations define them.
 import type { ColumnType, Generated } from "kysely";
-import type { Json, Resource, Update } from "../core/model.js";
+import type { Json } from "../../base/json.js";
+import type { Resource, Update } from "../core/model.js";
 import type { Project } from "../core/project.js";
 import type { FleetTables } from "./fleet-tables.js";
 import type { TenancyTables } from "./tenancy-tables.js";

@@ -1,7 +1,8 @@
 // The tables of organizations, people, networks and billing, as Kysely sees them.
 import type { ColumnType, Generated, Selectable } from "kysely";
+import type { Json } from "../../base/json.js";
 import type { HostedHour } from "../../fleet/billing/hosted.js";
-import type { Issue, Json, Tags } from "../core/model.js";
+import type { Issue, Tags } from "../core/model.js";
 import type { AnyRole, Principal, Role, WideRole } from "../core/permissions.js";
 import type { IssuerHost, NetworkSettings, Quota } from "../core/project.js";
 

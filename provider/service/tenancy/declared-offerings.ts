@@ -1,6 +1,8 @@
 // The parts of the file of `serve apply` that concern offerings and management clusters.
+
+import type { Json } from "../../base/json.js";
 import { UserError } from "../../base/user-error.js";
-import { type Json, objectAt } from "../core/model.js";
+import { objectAt } from "../core/model.js";
 import { managementClusterOf } from "../core/offerings.js";
 import type { ProjectSettings } from "../core/project.js";
 import type { Database } from "../store/database.js";

@@ -1,4 +1,6 @@
 // The issuers and role bindings that `serve apply` declares for an organization.
+
+import type { Environment } from "../../base/environment.js";
 import { invalid } from "../core/errors.js";
 import type { Database } from "../store/database.js";
 import type { Vault } from "../store/vault.js";
@@ -6,15 +8,13 @@ import type { OrganizationDeclaration } from "./declaration.js";
 import { putIssuer } from "./issuers.js";
 import { addBinding, applyBindings } from "./members.js";
 
-type Env = Readonly<Record<string, string | undefined>>;
-
 /** An issuer that the file no longer lists passes to the owners. Without its operator bindings, they cannot gain that role through it. */
 export async function declareIssuers(
   tx: Database,
   vault: Vault,
   id: string,
   { issuers }: OrganizationDeclaration,
-  env: Env,
+  env: Environment,
 ): Promise<void> {
   if (!issuers) return;
   await tx.updateTable("issuers").set({ declared: false }).where("organization_id", "=", id).execute();

@@ -1,5 +1,6 @@
 // What the operator does with the database's credentials: declare projects, and create and revoke keys.
 import { randomUUID } from "node:crypto";
+import type { Environment } from "../../base/environment.js";
 import { UserError } from "../../base/user-error.js";
 import { declareManagementCluster } from "../clusters/management-clusters.js";
 import { Refusal } from "../core/errors.js";
@@ -16,9 +17,7 @@ import { requireManagementClusters } from "./declared-offerings.js";
 import { declareBindings, declareIssuers } from "./declared-people.js";
 import { type AccessKey, createKey } from "./keys.js";
 
-type Env = Readonly<Record<string, string | undefined>>;
-
-function valuesOf(variables: Readonly<Record<string, string>>, env: Env, path: string): Record<string, string> {
+function valuesOf(variables: Readonly<Record<string, string>>, env: Environment, path: string): Record<string, string> {
   const read = ([name, source]: readonly [string, string]): [string, string] => {
     const value = env[source];
     if (!value)
@@ -28,7 +27,14 @@ function valuesOf(variables: Readonly<Record<string, string>>, env: Env, path: s
   return Object.fromEntries(Object.entries(variables).map(read));
 }
 
-async function declareProject(tx: Database, vault: Vault, organizationId: string, path: string, declared: ProjectDeclaration, env: Env) {
+async function declareProject(
+  tx: Database,
+  vault: Vault,
+  organizationId: string,
+  path: string,
+  declared: ProjectDeclaration,
+  env: Environment,
+) {
   const { quota = {}, credentials_from_env: variables, service_accounts: accounts = {}, ...settings } = declared;
   await requireManagementClusters(tx, path, settings);
   const values = { settings: JSON.stringify(settings), quota: JSON.stringify(quota) };
@@ -50,7 +56,7 @@ async function declareProject(tx: Database, vault: Vault, organizationId: string
   return id;
 }
 
-async function declareOrganization(tx: Database, vault: Vault, name: string, declared: OrganizationDeclaration, env: Env) {
+async function declareOrganization(tx: Database, vault: Vault, name: string, declared: OrganizationDeclaration, env: Environment) {
   const { quota, issuer_hosts: hosts } = declared;
   const values = { name, ...(quota ? { quota: JSON.stringify(quota) } : {}), ...(hosts ? { issuer_hosts: JSON.stringify(hosts) } : {}) };
   const { id } = await tx
@@ -69,7 +75,7 @@ async function declareOrganization(tx: Database, vault: Vault, name: string, dec
 }
 
 /** Creates and updates, and deletes only role bindings. Returns the ids of the projects by "ORGANIZATION/PROJECT". */
-export const declare = (db: Database, vault: Vault, declaration: Declaration, env: Env): Promise<ReadonlyMap<string, string>> =>
+export const declare = (db: Database, vault: Vault, declaration: Declaration, env: Environment): Promise<ReadonlyMap<string, string>> =>
   db.transaction().execute(async (tx) => {
     for (const [name, { capacity }] of Object.entries(declaration.shards ?? {}))
       await tx

@@ -1,6 +1,7 @@
 // Reads the files of a Terraform configuration, as Terraform and OpenTofu select and merge them.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import { variableOptions } from "./command-line.js";
 import { parseHcl } from "./hcl.js";
 import { type Block, type Body, type Expression, text } from "./syntax.js";
@@ -8,7 +9,7 @@ import { type Block, type Body, type Expression, text } from "./syntax.js";
 export interface Files {
   /** The root module's directory. All other paths are relative to it. */
   readonly root: string;
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   /** Terraform's command line. */
   readonly args: () => readonly string[];
   readonly parseYaml: (source: string) => unknown;

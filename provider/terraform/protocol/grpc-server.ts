@@ -10,6 +10,7 @@ import {
   type ServerHttp2Stream,
 } from "node:http2";
 import type { TLSSocket } from "node:tls";
+import { messageOf } from "../../base/error-message.js";
 import type { ServerCertificate } from "./certificate.js";
 import { frame } from "./grpc-frame.js";
 import { GrpcError, grpcStatus } from "./grpc-status.js";
@@ -63,7 +64,7 @@ async function handle(routes: GrpcRoutes, stream: ServerHttp2Stream, path: strin
     if (route) answer(stream, await route(request));
     else refuse(stream, grpcStatus.unimplemented, `unknown method ${path}`);
   } catch (cause) {
-    refuse(stream, cause instanceof GrpcError ? cause.status : grpcStatus.internal, cause instanceof Error ? cause.message : String(cause));
+    refuse(stream, cause instanceof GrpcError ? cause.status : grpcStatus.internal, messageOf(cause));
   }
 }
 

@@ -1,6 +1,7 @@
 // Progress of long operations. Terraform shows only "Still creating..." until a provider returns, so the caller can name a file and follow
 // it. Each line is a JSON object: {at, message, node or cluster}.
 import { appendFileSync } from "node:fs";
+import { messageOf } from "../../base/error-message.js";
 import type { Log } from "../framework/resource.js";
 
 /** Environment variable with the file's path; without it nothing is written. */
@@ -16,7 +17,7 @@ export function withProgress(log: Log, path: string | undefined): Log {
     try {
       appendFileSync(path, `${JSON.stringify({ ...fields, at: new Date().toISOString(), message })}\n`);
     } catch (cause) {
-      const why = cause instanceof Error ? cause.message : String(cause);
+      const why = messageOf(cause);
       if (!warned) log("warn", `${progressVariable}=${path} cannot be written: ${why}`);
       warned = true;
     }

@@ -1,5 +1,6 @@
 // State that lasts as long as the process: the provider block, the stop signal and the values that resources share.
 import { systemClock } from "../../base/clock.js";
+import { messageOf } from "../../base/error-message.js";
 import { type Diagnostic, error } from "../framework/diagnostic.js";
 import { fillDefaults } from "../framework/plan.js";
 import type { Context, Log, Private, Provider } from "../framework/resource.js";
@@ -48,7 +49,7 @@ export function contextOf(session: Session): Context {
 
 /** Reports an exception, which is never the user's mistake. The diagnostic has the message and the log has the stack trace. */
 export function bug(session: Session, what: string, cause: unknown): Diagnostic {
-  const message = cause instanceof Error ? cause.message : String(cause);
+  const message = messageOf(cause);
   session.log("error", `${what}: ${cause instanceof Error ? (cause.stack ?? message) : message}`);
   return error(
     "provider-bug",

@@ -1,10 +1,8 @@
 // Finds the Terraform or OpenTofu binary.
-import { execFile } from "node:child_process";
 import { accessSync, constants, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { promisify } from "node:util";
-
-const exec = promisify(execFile);
+import type { Environment } from "../../base/environment.js";
+import { outputOf } from "../../base/exec.js";
 
 /** Both support provider functions in protocol 6 since 1.8. Older versions are not tested. */
 export const minimumVersion = { major: 1, minor: 8 } as const;
@@ -15,7 +13,7 @@ export interface Program {
   readonly version: string;
 }
 
-export function onPath(name: string, env: Readonly<Record<string, string | undefined>>): string | undefined {
+export function onPath(name: string, env: Environment): string | undefined {
   for (const folder of (env.PATH ?? "").split(delimiter)) {
     if (!folder) continue;
     const path = join(folder, name);
@@ -39,7 +37,7 @@ export const jsonIn = (stdout: string): string => /^\{[\s\S]*/m.exec(stdout)?.[0
 
 async function versionOf(path: string): Promise<string | undefined> {
   try {
-    const { stdout } = await exec(path, ["version", "-json"], { env: { ...process.env, CHECKPOINT_DISABLE: "1" } });
+    const stdout = await outputOf(path, ["version", "-json"], { env: { ...process.env, CHECKPOINT_DISABLE: "1" } });
     return (JSON.parse(jsonIn(stdout)) as { terraform_version?: string }).terraform_version;
   } catch {
     // some other program with that name
@@ -54,10 +52,7 @@ export interface Found {
 }
 
 /** Uses HONEST_PAAS_TERRAFORM if it is set. Otherwise searches PATH, for `preferred` first. */
-export async function findTerraform(
-  env: Readonly<Record<string, string | undefined>>,
-  preferred: Program["name"] = "terraform",
-): Promise<Found> {
+export async function findTerraform(env: Environment, preferred: Program["name"] = "terraform"): Promise<Found> {
   const rejected: string[] = [];
   const named = env.HONEST_PAAS_TERRAFORM;
   const candidates = named

@@ -6,6 +6,7 @@
 import { spawn } from "node:child_process";
 import { closeSync, mkdirSync, openSync } from "node:fs";
 import { dirname } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import { terraformEnvironment } from "./environment.js";
 import { restoreState } from "./state-file.js";
 import { localStatePath } from "./state-path.js";
@@ -19,7 +20,7 @@ export interface SupervisorOptions {
   /** Folder of the stack: terraform's working directory. */
   readonly folder: string;
   readonly args: readonly string[];
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   /** "user" passes on the variables that select the workspace, data directory and arguments. @default "kit" */
   readonly stackOf?: "kit" | "user";
   /** Where terraform's output goes. */

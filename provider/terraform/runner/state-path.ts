@@ -1,6 +1,7 @@
 // Finds the state file of a stack with a local backend.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import type { Environment } from "../../base/environment.js";
 import { dataFolder, defaultWorkspace, workspaceOf } from "./workspace.js";
 
 interface LocalBackend {
@@ -45,10 +46,7 @@ function readBackend(record: string): InitializedBackend["backend"] {
  * The files that decide what `terraform state pull` returns: the backend that `terraform init` recorded, the selected workspace and,
  * if the state is `local`, the state itself. They need not exist.
  */
-export function stateFiles(
-  folder: string,
-  env: Readonly<Record<string, string | undefined>>,
-): { readonly local: boolean; readonly files: readonly string[] } {
+export function stateFiles(folder: string, env: Environment): { readonly local: boolean; readonly files: readonly string[] } {
   const record = join(dataFolder(folder, env), "terraform.tfstate");
   const selection = [record, join(dataFolder(folder, env), "environment")];
   const backend = readBackend(record);

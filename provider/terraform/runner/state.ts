@@ -1,12 +1,10 @@
 // Finds a stack and reads its state with `terraform state pull`, which works for every backend.
-import { execFile } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import type { Environment } from "../../base/environment.js";
+import { endOf, execute } from "../../base/exec.js";
 import { UserError } from "../../base/user-error.js";
 import { findTerraform, installHint, jsonIn, type Program } from "./find.js";
-
-const exec = promisify(execFile);
 
 export interface StateResource {
   readonly mode: string;
@@ -54,27 +52,21 @@ export function initializedBy(folder: string): Program["name"] {
 }
 
 /** The resources as Terraform stores them; the inventories of managed resources are not expanded. */
-export async function pullRawState(folder: string, env: Readonly<Record<string, string | undefined>>): Promise<State> {
+export async function pullRawState(folder: string, env: Environment): Promise<State> {
   const text = (await pullStateText(folder, env)).trim();
   const state = (text ? JSON.parse(text) : {}) as Partial<State>;
   return { resources: state.resources ?? [], ...(state.outputs ? { outputs: state.outputs } : {}) };
 }
 
 /** The output of `terraform state pull`; empty before the first apply. */
-export async function pullStateText(folder: string, env: Readonly<Record<string, string | undefined>>): Promise<string> {
+export async function pullStateText(folder: string, env: Environment): Promise<string> {
   const { program, rejected } = await findTerraform(env, initializedBy(folder));
   if (!program) throw new UserError(["No terraform found.", ...rejected, installHint].join(" "));
-  try {
-    const { stdout } = await exec(program.path, ["state", "pull", "-no-color"], {
-      cwd: folder,
-      // unfiltered: TF_DATA_DIR and TF_WORKSPACE select the user's state
-      env: { ...env, CHECKPOINT_DISABLE: "1" },
-      maxBuffer: 1 << 30,
-    });
-    return jsonIn(stdout);
-  } catch (cause) {
-    const stderr = (cause as { stderr?: string }).stderr;
-    if (!stderr) throw cause;
-    throw new UserError(`${program.name} state pull failed in ${folder}: ${stderr.trim()}`);
-  }
+  const pulled = await execute(program.path, ["state", "pull", "-no-color"], {
+    cwd: folder,
+    // unfiltered: TF_DATA_DIR and TF_WORKSPACE select the user's state
+    env: { ...env, CHECKPOINT_DISABLE: "1" },
+  });
+  if (pulled.status !== 0) throw new UserError(`${program.name} state pull failed in ${folder}: ${pulled.stderr.trim() || endOf(pulled)}`);
+  return jsonIn(pulled.stdout);
 }

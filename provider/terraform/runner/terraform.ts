@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { type Clock, systemClock } from "../../base/clock.js";
+import type { Environment } from "../../base/environment.js";
 import { UserError } from "../../base/user-error.js";
 import { progressVariable } from "../protocol/progress.js";
 import { type Changes, describeResourceEvent, parseEvent, type ResourceEvent, type RunDiagnostic } from "./events.js";
@@ -32,7 +33,7 @@ export interface TerraformRun {
   /** Path of terraform or tofu. */
   readonly program: string;
   readonly layout: RunFiles;
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
   /** See `SupervisorOptions`. */
   readonly stackOf?: "kit" | "user";
   /** Receives messages for the user. */

@@ -1,6 +1,7 @@
 // Backs up the state file while Terraform writes it.
 import { type FSWatcher, watch } from "node:fs";
 import { basename, dirname } from "node:path";
+import { messageOf } from "../../base/error-message.js";
 import { backUpState } from "./state-file.js";
 
 export interface Watch {
@@ -15,7 +16,7 @@ export function watchState(stateFile: string, report: (problem: string) => void)
     try {
       backUpState(stateFile);
     } catch (cause) {
-      if (!reported) report(`cannot back up the Terraform state: ${cause instanceof Error ? cause.message : String(cause)}`);
+      if (!reported) report(`cannot back up the Terraform state: ${messageOf(cause)}`);
       reported = true;
     }
   };
@@ -26,7 +27,7 @@ export function watchState(stateFile: string, report: (problem: string) => void)
     });
     watcher.on("error", () => watcher?.close());
   } catch (cause) {
-    report(`cannot watch the Terraform state file, polling it instead: ${cause instanceof Error ? cause.message : String(cause)}`);
+    report(`cannot watch the Terraform state file, polling it instead: ${messageOf(cause)}`);
   }
   const timer = setInterval(backUp, 250);
   backUp();

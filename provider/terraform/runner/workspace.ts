@@ -2,16 +2,15 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-
-type Env = Readonly<Record<string, string | undefined>>;
+import type { Environment } from "../../base/environment.js";
 
 export const defaultWorkspace = "default";
 
 /** Terraform's data directory for this folder. */
-export const dataFolder = (folder: string, env: Env): string => resolve(folder, env.TF_DATA_DIR || ".terraform");
+export const dataFolder = (folder: string, env: Environment): string => resolve(folder, env.TF_DATA_DIR || ".terraform");
 
 /** As in Terraform: TF_WORKSPACE, otherwise the workspace chosen with `terraform workspace select`. */
-export function workspaceOf(folder: string, env: Env): string {
+export function workspaceOf(folder: string, env: Environment): string {
   if (env.TF_WORKSPACE) return env.TF_WORKSPACE;
   const chosen = join(dataFolder(folder, env), "environment");
   return (existsSync(chosen) && readFileSync(chosen, "utf8").trim()) || defaultWorkspace;
@@ -37,7 +36,7 @@ const places = [
 ];
 
 /** "prod", or "prod-1f0c3a9e" with a backend: after `terraform init -reconfigure` the same folder can use a different state. */
-export function stateName(folder: string, env: Env): string {
+export function stateName(folder: string, env: Environment): string {
   const workspace = workspaceOf(folder, env);
   const chosen = join(dataFolder(folder, env), "terraform.tfstate");
   if (!existsSync(chosen)) return workspace;

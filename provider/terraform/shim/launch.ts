@@ -3,6 +3,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
+import { messageOf } from "../../base/error-message.js";
 import { identityOf } from "../../base/process-identity.js";
 import type { Log } from "../framework/resource.js";
 import { createServerCertificate, type ServerCertificate } from "../protocol/certificate.js";
@@ -68,7 +69,7 @@ export async function launchVendor(options: LaunchOptions): Promise<Vendor> {
       return vendorOf(options, timeouts, started, grpc, socketDir);
     } catch (cause) {
       started.child.kill("SIGKILL");
-      const why = cause instanceof Error ? cause.message : String(cause);
+      const why = messageOf(cause);
       throw new VendorProblem(
         `Cannot connect to ${options.name}`,
         withStderr(`${options.program} completed the handshake, but the connection failed: ${why}.`, started.stderrTail),
@@ -206,7 +207,7 @@ function vendorOf(options: LaunchOptions, timeouts: Timeouts, started: Started, 
         await grpc.call("/plugin.GRPCController/Shutdown", new Uint8Array(), timeouts.closeMs);
       } catch (cause) {
         // the process is killed below, or has already exited
-        options.log("debug", `${name} did not respond to Shutdown: ${cause instanceof Error ? cause.message : String(cause)}`);
+        options.log("debug", `${name} did not respond to Shutdown: ${messageOf(cause)}`);
       }
       if ((await Promise.race([exit, sleep(timeouts.closeMs, null)])) !== null) return;
       child.kill("SIGKILL");

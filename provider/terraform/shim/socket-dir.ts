@@ -3,6 +3,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { messageOf } from "../../base/error-message.js";
 import { identityOf, type ProcessIdentity, stillRunning } from "../../base/process-identity.js";
 import type { Log } from "../framework/resource.js";
 
@@ -48,7 +49,7 @@ export function sweepSocketDirs(log: Log): void {
       removeSocketDir(dir);
     } catch (cause) {
       // harmless: another run removed it concurrently, or a killed run left it incomplete
-      log("debug", `skipping cleanup of ${dir}: ${cause instanceof Error ? cause.message : String(cause)}`);
+      log("debug", `skipping cleanup of ${dir}: ${messageOf(cause)}`);
     }
   }
 }

@@ -1,7 +1,7 @@
 // Every sample change that the local cloud supports, planned by a real Terraform for honest_cluster and honest_node_group.
 import { afterAll, beforeAll, expect, it } from "vitest";
+import type { Json } from "../../../provider/base/json.js";
 import type { Block } from "../../../provider/composite/forecast.js";
-import type { Json } from "../../../provider/composite/input.js";
 import { effectOf, fields, lossesIn, samplesOf, trialOf } from "../../support/spec-changes/matrix.js";
 import { type Managed, managed } from "../managed/fixture.js";
 

@@ -1,6 +1,6 @@
 // The clusters of /api/v1: drafts, previews, plans and progress, with two API processes and a runner with a fake Terraform.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Json } from "../../../provider/service/core/model.js";
+import type { Json } from "../../../provider/base/json.js";
 import { declare } from "../../../provider/service/tenancy/operator.js";
 import { eksClient, until } from "../../support/service/client.js";
 import { billing, generous, hostedOffering, patient, signInLink } from "../../support/service/console-data.js";

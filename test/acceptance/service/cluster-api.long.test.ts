@@ -2,9 +2,10 @@
 // cluster an API server whose Nodes the test registers.
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import type { Json } from "../../../provider/base/json.js";
 import { parseManifest } from "../../../provider/clients/kube/manifest.js";
 import { node } from "../../../provider/clients/kube/object.js";
-import { type Json, objectAt } from "../../../provider/service/core/model.js";
+import { objectAt } from "../../../provider/service/core/model.js";
 import { startCoreManager } from "../../support/capi/manager.js";
 import { addNode, applyAll, capi, capiKey, conditionOf, startProvider, startWorkload, succeeded } from "../../support/capi/provider.js";
 import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";

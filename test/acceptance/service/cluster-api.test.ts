@@ -1,9 +1,10 @@
 // The Cluster API provider against a real API server and service. The test sets the owners that Cluster API's manager would;
 // cluster-api.long.test.ts runs the manager itself.
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import type { Json } from "../../../provider/base/json.js";
 import { type KubeObject, keyOf, node, secret } from "../../../provider/clients/kube/object.js";
 import { clusterNameLabel, coreApi } from "../../../provider/service/capi/objects.js";
-import { type Json, objectAt } from "../../../provider/service/core/model.js";
+import { objectAt } from "../../../provider/service/core/model.js";
 import { addNode, applyAll, capi, capiKey, conditionOf, startProvider, startWorkload, succeeded } from "../../support/capi/provider.js";
 import type { ApiServer } from "../../support/programs/api-server.js";
 import { awsEnvironment, type Eks, eksClient, newCluster, until } from "../../support/service/client.js";

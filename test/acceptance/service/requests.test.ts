@@ -1,7 +1,7 @@
 // What the API does with bad, repeated and concurrent requests, and how failures show.
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Json } from "../../../provider/service/core/model.js";
+import type { Json } from "../../../provider/base/json.js";
 import { createKey } from "../../../provider/service/tenancy/keys.js";
 import { findAccount } from "../../../provider/service/tenancy/operator.js";
 import { createToken } from "../../../provider/service/tenancy/sessions.js";

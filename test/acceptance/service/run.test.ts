@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { hclBlock } from "../../../provider/service/core/hcl.js";
+import { hclBlock } from "../../../constructs/iaas/hcl.js";
 import type { Job } from "../../../provider/service/core/reconcile.js";
 import { stateEntries } from "../../../provider/service/core/state.js";
 import type { RunStorage } from "../../../provider/service/run/port.js";

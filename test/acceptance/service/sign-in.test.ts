@@ -5,7 +5,7 @@ import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Json } from "../../../provider/service/core/model.js";
+import type { Json } from "../../../provider/base/json.js";
 import { audit } from "../../../provider/service/store/audit.js";
 import { parseDeclaration } from "../../../provider/service/tenancy/declaration.js";
 import { declare } from "../../../provider/service/tenancy/operator.js";

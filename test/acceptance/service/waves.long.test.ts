@@ -1,7 +1,7 @@
 // 1,200 clusters in three shards: placement, a bad patch, a killed runner, and a pause. Terraform and the clusters are fakes.
 import { afterAll, beforeAll, expect, it } from "vitest";
+import type { Json } from "../../../provider/base/json.js";
 import { inParallel } from "../../../provider/base/parallel.js";
-import type { Json } from "../../../provider/service/core/model.js";
 import { eventually } from "../../support/clusters/demo-project.js";
 import { newCluster } from "../../support/service/client.js";
 import { type FleetLab, startFleetLab } from "../../support/service/fleet.js";

@@ -1,5 +1,5 @@
 // The configurations whose cost is compared, for both interfaces.
-import type { Json } from "../../../provider/composite/input.js";
+import type { Json } from "../../../provider/base/json.js";
 
 export const dimensions = ["workers", "groups", "clusters"] as const;
 export type Dimension = (typeof dimensions)[number];

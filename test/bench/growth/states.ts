@@ -1,6 +1,7 @@
 // The states of existing clusters, for the plan without changes. They come from the provider's own creates, called directly: Terraform
 // writes its whole state after each resource, so its apply would take longer than all measurements together.
 import { randomUUID } from "node:crypto";
+import type { Json } from "../../../provider/base/json.js";
 import { conformToSchema } from "../../../provider/composite/conform.js";
 import { evaluateWhole } from "../../../provider/composite/evaluate.js";
 import { specOf } from "../../../provider/composite/handover/bundle.js";
@@ -8,7 +9,6 @@ import type { StackJson } from "../../../provider/composite/handover/stack.js";
 import type { StateFile } from "../../../provider/composite/handover/state-file.js";
 import { toState } from "../../../provider/composite/handover/to-state.js";
 import { inProcessVendor } from "../../../provider/composite/in-process.js";
-import type { Json } from "../../../provider/composite/input.js";
 import { InventoryWriter } from "../../../provider/composite/instance.js";
 import { reconcile } from "../../../provider/composite/reconcile.js";
 import { clusterType, nodeGroupType, tracksCluster } from "../../../provider/composite/resource-types.js";

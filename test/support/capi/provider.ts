@@ -1,6 +1,7 @@
 // The Cluster API provider in tests: its commands in this process, and a workload cluster for a service whose Terraform is a fake.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Json } from "../../../provider/base/json.js";
 import { capiCommands } from "../../../provider/cli/capi.js";
 import { main } from "../../../provider/cli/main.js";
 import type { KubeClient } from "../../../provider/clients/kube/client.js";
@@ -8,7 +9,7 @@ import { parseManifest } from "../../../provider/clients/kube/manifest.js";
 import { isCrd, type KubeObject, keyOf, node, type ObjectKey } from "../../../provider/clients/kube/object.js";
 import { describeFailure, type Outcome } from "../../../provider/clients/kube/outcome.js";
 import { apiVersionOf, coreApi, kinds, nodeGroupLabel } from "../../../provider/service/capi/objects.js";
-import { type Json, objectAt } from "../../../provider/service/core/model.js";
+import { objectAt } from "../../../provider/service/core/model.js";
 import type { AccessKey } from "../../../provider/service/tenancy/keys.js";
 import { type ApiServer, startApiServer } from "../programs/api-server.js";
 import { until } from "../service/client.js";

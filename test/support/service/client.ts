@@ -1,8 +1,8 @@
 // A thin EKS client with a signer that the service does not use. It sends any input, and checks every answer against the model.
 import { Ajv } from "ajv";
 import { AwsV4Signer } from "aws4fetch";
+import type { Json } from "../../../provider/base/json.js";
 import { type Inputs, routes } from "../../../provider/service/aws/gen/eks.js";
-import type { Json } from "../../../provider/service/core/model.js";
 import type { AccessKey } from "../../../provider/service/tenancy/keys.js";
 import { outputSchemas } from "./gen/eks-outputs.js";
 

@@ -2,7 +2,7 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import type { Json } from "../../../provider/service/core/model.js";
+import type { Json } from "../../../provider/base/json.js";
 import type { JobError } from "../../../provider/service/core/reconcile.js";
 import { stateEntries } from "../../../provider/service/core/state.js";
 import type { Run } from "../../../provider/service/run/port.js";

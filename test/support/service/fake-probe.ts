@@ -3,7 +3,7 @@
 //   not-ready/WORD, lost/WORD  make the first node of a matching resource NotReady
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import type { Json } from "../../../provider/service/core/model.js";
+import type { Json } from "../../../provider/base/json.js";
 import type { Probe } from "../../../provider/service/fleet/probe.js";
 
 interface FakeAccess {

@@ -7,7 +7,8 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { systemClock } from "../../../provider/base/clock.js";
-import type { Json, PlannedChange } from "../../../provider/service/core/model.js";
+import type { Json } from "../../../provider/base/json.js";
+import type { PlannedChange } from "../../../provider/service/core/model.js";
 import type { JobError } from "../../../provider/service/core/reconcile.js";
 import { stateEntries } from "../../../provider/service/core/state.js";
 import type { Run } from "../../../provider/service/run/port.js";

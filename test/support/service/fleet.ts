@@ -1,5 +1,6 @@
 // The service's lab with runners that check often, and clients for the fleet's routes of /api/v1.
-import type { Json } from "../../../provider/service/core/model.js";
+
+import type { Json } from "../../../provider/base/json.js";
 import type { ProjectDeclaration } from "../../../provider/service/tenancy/declaration.js";
 import type { AccessKey } from "../../../provider/service/tenancy/keys.js";
 import { declare } from "../../../provider/service/tenancy/operator.js";

@@ -1,6 +1,6 @@
 // A project's settings with a network of its own, on any cloud.
 import type { CloudName } from "../../../constructs/spec/defaults.js";
-import type { Json } from "../../../provider/service/core/model.js";
+import type { Json } from "../../../provider/base/json.js";
 import type { NetworkSettings } from "../../../provider/service/core/project.js";
 import { inputOf } from "../fixtures/cloud-specs.js";
 

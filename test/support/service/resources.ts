@@ -1,5 +1,7 @@
 // Rows of the service's resources table, for tests without a database.
-import type { Json, Kind, Resource } from "../../../provider/service/core/model.js";
+
+import type { Json } from "../../../provider/base/json.js";
+import type { Kind, Resource } from "../../../provider/service/core/model.js";
 
 /** An applied resource. */
 export function resource(kind: Kind, name: string, spec: Json, more: Partial<Resource> = {}): Resource {

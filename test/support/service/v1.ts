@@ -1,8 +1,8 @@
 // A client of /api/v1 for the tests of tenancy. It checks every successful answer against its route's schema.
 import { Ajv } from "ajv";
+import type { Json } from "../../../provider/base/json.js";
 import type { AnyRoute } from "../../../provider/service/api/route.js";
 import { routes } from "../../../provider/service/api/routes.js";
-import type { Json } from "../../../provider/service/core/model.js";
 import type { AccessKey } from "../../../provider/service/tenancy/keys.js";
 import { sessionCookie } from "../../../provider/service/tenancy/sessions.js";
 import { until } from "./client.js";

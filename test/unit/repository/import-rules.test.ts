@@ -37,7 +37,7 @@ const rules: readonly Rule[] = [
     packages: ["cdktf", "constructs"],
     why: "the only part that loads cdktf, and never the provider",
   },
-  { folder: "provider/base", ours: [], packages: [], why: "utilities that know neither clusters nor Terraform" },
+  { folder: "provider/base", ours: [], packages: ["undici"], why: "utilities that know neither clusters nor Terraform" },
   { folder: "provider/fleet", ours: [], packages: [], pure: true, why: "the CLI and the service share one wave planner and one bill" },
   { folder: "provider/terraform", ours: [], packages: ["semver", "lossless-json"], why: "Terraform's protocol and CLI; knows no cluster" },
   { folder: "provider/terraform/framework", ours: [], packages: [], why: "resource authors do not see the wire format" },
@@ -149,7 +149,7 @@ const rules: readonly Rule[] = [
   {
     folder: "provider/service/capi",
     ours: ["provider/clients/kube/", "provider/manager/account.ts", "provider/manager/feature.ts"],
-    packages: ["aws4fetch", "yaml"],
+    packages: ["aws4fetch", "undici", "yaml"],
     why: "the Cluster API provider is an ordinary client of the service",
   },
   {

@@ -1,6 +1,7 @@
 // The HTTP server of the local cloud API: checks the token, finds the route and turns errors into responses.
 import { createHash, timingSafeEqual } from "node:crypto";
 import { createServer, type IncomingMessage, type Server } from "node:http";
+import { messageOf } from "../../../base/error-message.js";
 import type { Core } from "../core.js";
 import { EngineError } from "../error.js";
 import type { ApiConfig, ApiProblem } from "./protocol.js";
@@ -55,7 +56,7 @@ async function dispatch(request: IncomingMessage, { core, config, routes }: ApiS
 function problemOf(cause: unknown): readonly [number, ApiProblem] {
   if (cause instanceof ApiRefusal) return [cause.status, { code: cause.code, message: cause.message }];
   if (cause instanceof EngineError) return [cause.kind === "refused" ? 409 : 502, { code: cause.code, message: cause.message }];
-  return [500, { code: "internal", message: cause instanceof Error ? cause.message : String(cause) }];
+  return [500, { code: "internal", message: messageOf(cause) }];
 }
 
 /** A request runs to its end even if the caller disconnects, so that it leaves nothing half made. */

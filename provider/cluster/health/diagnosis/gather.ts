@@ -3,6 +3,7 @@
 import { X509Certificate } from "node:crypto";
 import { cniOf } from "../../../../constructs/spec/pod-networks.js";
 import { type Clock, systemClock } from "../../../base/clock.js";
+import type { Environment } from "../../../base/environment.js";
 import type { KubeClient } from "../../../clients/kube/client.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import type { State } from "../../../terraform/runner/state.js";
@@ -21,13 +22,11 @@ import { readHosted } from "./hosted.js";
 import { type LocalEvidence, localMachines } from "./local.js";
 import { readIssuer } from "./read-issuer.js";
 
-type Env = Readonly<Record<string, string | undefined>>;
-
 /** `env` locates the Docker Engine of a local cluster, and the proxy for the issuer of workload identity. */
 export async function gather(
   state: State,
   access: ClusterAccess,
-  env: Env,
+  env: Environment,
   signal: AbortSignal,
   clock: Clock = systemClock,
 ): Promise<Evidence> {

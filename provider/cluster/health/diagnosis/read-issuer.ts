@@ -1,5 +1,6 @@
 // Requests the two documents from the issuer of workload identity, as a verifier would.
 import { issuerPaths } from "../../../../constructs/blueprint/issuer-flags.js";
+import { messageOf } from "../../../base/error-message.js";
 import { withTimeLimit } from "../../../clients/kube/time-limit.js";
 import type { IssuerState } from "../status/issuer.js";
 
@@ -20,7 +21,7 @@ async function readDocument(url: string, env: NodeJS.ProcessEnv, signal: AbortSi
     return response.ok ? { json: Object(JSON.parse(text)) } : { failure: `HTTP ${response.status}` };
   } catch (cause) {
     if (cause instanceof SyntaxError) return { failure: "not JSON" };
-    return { failure: (cause instanceof Error ? cause.message : String(cause)).replace(`${url}: `, "") };
+    return { failure: messageOf(cause).replace(`${url}: `, "") };
   } finally {
     await fetcher.close();
   }

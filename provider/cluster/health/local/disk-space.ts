@@ -1,10 +1,9 @@
 // The disk space that a local cluster still needs. A disk that fills up during a build wastes half an hour of work,
 // and nodes on a full disk accept no pods.
-import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import { execute } from "../../../base/exec.js";
 import { hostArchitecture } from "../../../clients/mirror/artefact.js";
 import { cacheRoot } from "../../../clients/mirror/cache.js";
 import { readContents } from "../../../clients/mirror/contents.js";
@@ -73,8 +72,8 @@ export async function engineNeeds(engine: Engine, c: Components, cluster: string
 export async function goNeed(env: NodeJS.ProcessEnv): Promise<Need> {
   const path = goCache(env);
   // du fails, but still prints a total, if a concurrent build deletes files
-  const du = existsSync(path) ? await promisify(execFile)("du", ["-sk", path]).catch((cause: { stdout?: string }) => cause) : {};
-  const used = Number(du.stdout?.split(/\s/)[0] || 0) * 1024;
+  const du = existsSync(path) ? await execute("du", ["-sk", path]).catch(() => undefined) : undefined;
+  const used = Number(du?.stdout.split(/\s/)[0] || 0) * 1024;
   return {
     what: "Go's build cache (Kubernetes is built from Go modules)",
     path,

@@ -5,6 +5,7 @@ import { createHash } from "node:crypto";
 import { accessSync, constants, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
+import type { Environment } from "../../../base/environment.js";
 import { defaultHost } from "../../../clouds/local/engine.js";
 
 export interface EngineHost {
@@ -41,7 +42,7 @@ function readJson<T>(path: string): T | undefined {
   }
 }
 
-export function findEngineHost(env: Readonly<Record<string, string | undefined>>, systemHost: string = defaultHost): EngineHost {
+export function findEngineHost(env: Environment, systemHost: string = defaultHost): EngineHost {
   if (env.DOCKER_HOST) return { host: env.DOCKER_HOST };
   if (isUsable(systemHost)) return { host: systemHost };
   const folder = env.DOCKER_CONFIG || join(env.HOME || homedir(), ".docker");
@@ -56,4 +57,4 @@ export function findEngineHost(env: Readonly<Record<string, string | undefined>>
   return isUsable(host) ? { host, context } : unused(`has no usable socket at ${host}; start its engine`);
 }
 
-export const engineHost = (env: Readonly<Record<string, string | undefined>>): string => findEngineHost(env).host;
+export const engineHost = (env: Environment): string => findEngineHost(env).host;

@@ -1,9 +1,11 @@
 // The `cluster-dns` and `outside-dns` checks. Names are only resolved; nothing connects to them.
+
+import { count } from "../../../base/plural.js";
 import { isOk, notRun, resolveName, runIn } from "./commands.js";
 import { attemptAll, type Context, mapLimited } from "./context.js";
 import { serviceName } from "./manifests.js";
 import type { Probe } from "./pods.js";
-import { count, type Problem, skipped, type Verdict, verdictOf } from "./result.js";
+import { type Problem, skipped, type Verdict, verdictOf } from "./result.js";
 import { createService } from "./services.js";
 
 /** Nodes without a mirror pull their images from it. */

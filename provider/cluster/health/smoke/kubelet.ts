@@ -1,9 +1,11 @@
 // The `logs` and `exec` checks: the path from the API server to each kubelet.
+
+import { count } from "../../../base/plural.js";
 import { describeFailure, type Failure, type Outcome } from "../../../clients/kube/outcome.js";
 import { mtuIn, notRun, outputOf, readMtu } from "./commands.js";
 import { attemptAll, type Context, callOptions, mapLimited } from "./context.js";
 import type { Probe } from "./pods.js";
-import { count, excerpt, type Problem, type Verdict, verdictOf } from "./result.js";
+import { excerpt, type Problem, type Verdict, verdictOf } from "./result.js";
 
 /** A probe in which commands run. */
 export interface LiveProbe extends Probe {

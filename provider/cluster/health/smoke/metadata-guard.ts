@@ -1,9 +1,11 @@
 // The `metadata-guard` check: the node's routing rules keep pods from the metadata service, which serves user-data with keys.
 // It asks the kernel how it would route such a packet and sends none.
+
+import { count } from "../../../base/plural.js";
 import { notRun, outputOf, routeGet } from "./commands.js";
 import { attemptAll, type Context } from "./context.js";
 import type { Probe } from "./pods.js";
-import { count, type Problem, type Verdict, verdictOf } from "./result.js";
+import { type Problem, type Verdict, verdictOf } from "./result.js";
 
 /** The protocol by its number, since small images have no /etc/protocols. */
 const metadataHttp = ["169.254.169.254", "ipproto", "6", "dport", "80"];

@@ -1,9 +1,11 @@
 // The `mtu` check: a packet of the pods' MTU crosses every path in one piece.
+
+import { count } from "../../../base/plural.js";
 import { isOk, notRun, type Reply, sendPacket } from "./commands.js";
 import { attemptAll, type Context, mapLimited } from "./context.js";
 import type { LiveProbe } from "./kubelet.js";
 import { needsTwoNodes, type Path, pathsBetween } from "./pod-network.js";
-import { count, type Problem, type Verdict, verdictOf } from "./result.js";
+import { type Problem, type Verdict, verdictOf } from "./result.js";
 
 const smallBytes = 100;
 

@@ -1,8 +1,9 @@
 // The `nodes` check, and the choice of the nodes that get test pods.
 
+import { count } from "../../../base/plural.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { internalAddress, isControlPlane, isUnschedulable, kubeletVersion, poolOf, readiness } from "../../lifecycle/facts/node-status.js";
-import { count, excerpt, type Problem, type TestedNode, type Verdict, verdictOf } from "./result.js";
+import { excerpt, type Problem, type TestedNode, type Verdict, verdictOf } from "./result.js";
 
 export interface TargetNode extends TestedNode {
   readonly controlPlane: boolean;

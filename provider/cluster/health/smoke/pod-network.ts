@@ -1,8 +1,10 @@
 // The `pod-network` check: every probe connects to every other one. The nodes' routes show where a failed connection was lost.
+
+import { count } from "../../../base/plural.js";
 import { connectTcp, isOk, notRun, outputOf, type Reply, routeGet } from "./commands.js";
 import { attemptAll, type Context, mapLimited } from "./context.js";
 import type { Probe } from "./pods.js";
-import { count, type Problem, skipped, type Verdict, verdictOf } from "./result.js";
+import { type Problem, skipped, type Verdict, verdictOf } from "./result.js";
 
 export interface Path<P extends Probe = Probe> {
   readonly from: P;

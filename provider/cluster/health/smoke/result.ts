@@ -95,8 +95,6 @@ export interface SmokeReport {
 export const skipped = (summary: string): Verdict => ({ status: "skipped", summary, problems: [] });
 export const passed = (summary: string): Verdict => ({ status: "passed", summary, problems: [] });
 
-export const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? "" : "s"}`;
-
 /** Problems with the same code and cause become one, so that a fault on every node is reported once. */
 export function failure(found: readonly Problem[]): Verdict {
   const groups = new Map<string, Problem[]>();

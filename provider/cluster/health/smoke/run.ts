@@ -1,5 +1,6 @@
 // Runs the checks in order, skips those that an earlier failure makes meaningless, and always cleans up.
 import { type Clock, systemClock } from "../../../base/clock.js";
+import { count } from "../../../base/plural.js";
 import type { KubeClient } from "../../../clients/kube/client.js";
 import type { Exec } from "../../../clients/kube/exec.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
@@ -18,7 +19,6 @@ import {
   type CheckName,
   type CheckResult,
   checkNames,
-  count,
   failure,
   type Problem,
   type SmokeReport,

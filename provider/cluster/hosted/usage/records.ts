@@ -1,7 +1,9 @@
 // How a shard stores usage. Each cluster has one open record, which the meter replaces by compare-and-swap, and one immutable
 // ConfigMap for each closed day. They have a namespace of their own, which outlives clusters and shard.
+
+import { isRecord } from "../../../base/json.js";
 import { UserError } from "../../../base/user-error.js";
-import { isRecord, type KubeObject, prefix } from "../../../clients/kube/object.js";
+import { type KubeObject, prefix } from "../../../clients/kube/object.js";
 import type { HostedUsage } from "../../../fleet/billing/hosted.js";
 
 export const usageNamespace = (shard: string): string => `honest-usage-${shard}`;

@@ -1,6 +1,8 @@
 // Preflight checks for removing a worker. No quorum depends on it, so they only decide whether it needs a drain and whether that is
 // possible. Without a surge machine they also enforce max_unavailable: the rollout order respects it, but an operator can force the
 // replacement of a whole group in one plan.
+
+import { count } from "../../../base/plural.js";
 import type { Facts } from "../rollout/facts.js";
 import { neverComplete, type PreflightVerdict } from "../rollout/preflight.js";
 import type { Member } from "./member.js";
@@ -52,4 +54,4 @@ const otherReadyWorkers = ({ node, facts, goingDown }: WorkerCheckInput): number
   ).length;
 
 const tooFew = (pool: string, left: number, wanted: number): string =>
-  `${left} other worker${left === 1 ? "" : "s"} of ${pool} ${left === 1 ? "is" : "are"} Ready, and ${wanted} ${wanted === 1 ? "is" : "are"} required (update_config.max_unavailable)`;
+  `${count(left, "other worker")} of ${pool} ${left === 1 ? "is" : "are"} Ready, and ${wanted} ${wanted === 1 ? "is" : "are"} required (update_config.max_unavailable)`;

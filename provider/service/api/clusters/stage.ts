@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Static, TSchema } from "@sinclair/typebox";
 import { upgradeProblem } from "../../../../constructs/spec/version.js";
+import type { Json } from "../../../base/json.js";
 import { fixedChanges } from "../../../resources/composite/immutable.js";
 import { newEntry } from "../../aws/eks/access-entries.js";
 import { checkValues, offered, versionIn } from "../../aws/eks/addons.js";
@@ -12,7 +13,7 @@ import type { Webhook } from "../../clusters/service.js";
 import { SpecProblems, validateCluster } from "../../clusters/validate.js";
 import { invalid, Refusal } from "../../core/errors.js";
 import { merged } from "../../core/json.js";
-import type { Config, Json, Kind, Resource } from "../../core/model.js";
+import type { Config, Kind, Resource } from "../../core/model.js";
 import { valueAt, withValue } from "../../core/paths.js";
 import { principalArn } from "../../core/permissions.js";
 import { isLocal, type Project } from "../../core/project.js";

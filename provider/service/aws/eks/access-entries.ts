@@ -1,5 +1,6 @@
 // The operations on access entries and their policies.
 import { isDeepStrictEqual } from "node:util";
+import type { Json } from "../../../base/json.js";
 import type { Change, NewResource } from "../../clusters/change.js";
 import type { Scope } from "../../clusters/scope.js";
 import {
@@ -12,7 +13,7 @@ import {
   roleBindings,
 } from "../../core/access.js";
 import { invalid, Refusal } from "../../core/errors.js";
-import type { Json, Resource } from "../../core/model.js";
+import type { Resource } from "../../core/model.js";
 import { principalArn } from "../../core/permissions.js";
 import type { Inputs } from "../gen/eks.js";
 import type { Operations } from "../operation.js";

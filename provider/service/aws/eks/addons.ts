@@ -1,5 +1,6 @@
 // The operations on addons.
 import { supportedVersions } from "../../../../constructs/spec/version.js";
+import type { Json } from "../../../base/json.js";
 import { parseValues } from "../../../clients/helm/values.js";
 import { InvalidManifest } from "../../../clients/kube/manifest.js";
 import { type OfferedAddon, offeredAddons } from "../../clusters/catalogue.js";
@@ -7,7 +8,7 @@ import { minorOf, versionOf } from "../../clusters/lifecycle.js";
 import { builtInAddons } from "../../core/configuration.js";
 import { invalid } from "../../core/errors.js";
 import { merged } from "../../core/json.js";
-import { currentConfig, type Json, type Resource } from "../../core/model.js";
+import { currentConfig, type Resource } from "../../core/model.js";
 import type { Inputs } from "../gen/eks.js";
 import type { Operations } from "../operation.js";
 import { arnOf, checkTags, epoch, healthOf, paramsOf, updateView } from "./views.js";

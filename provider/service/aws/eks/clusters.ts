@@ -1,10 +1,11 @@
 // The operations on clusters and their updates.
 import { defaultVersion, supportedVersions } from "../../../../constructs/spec/version.js";
+import type { Json } from "../../../base/json.js";
 import { createCluster, deleteCluster, minorOf, resolveVersion, upgradeCluster } from "../../clusters/lifecycle.js";
 import type { Scope } from "../../clusters/scope.js";
 import { invalid } from "../../core/errors.js";
 import { merged } from "../../core/json.js";
-import { type Config, currentConfig, type Json, objectAt, type Resource, type Status } from "../../core/model.js";
+import { type Config, currentConfig, objectAt, type Resource, type Status } from "../../core/model.js";
 import { principalArn } from "../../core/permissions.js";
 import { isLocal, type Project } from "../../core/project.js";
 import type { Inputs } from "../gen/eks.js";

@@ -1,11 +1,12 @@
 // The operations on node groups.
 import { upgradeProblem } from "../../../../constructs/spec/version.js";
+import type { Json } from "../../../base/json.js";
 import { minorOf, workerVersion } from "../../clusters/lifecycle.js";
 import { SpecProblems } from "../../clusters/validate.js";
 import { invalid } from "../../core/errors.js";
 import { isDegraded } from "../../core/health.js";
 import { merged } from "../../core/json.js";
-import { type Config, currentConfig, type Json, objectAt, type Resource } from "../../core/model.js";
+import { type Config, currentConfig, objectAt, type Resource } from "../../core/model.js";
 import { isLocal, type Project } from "../../core/project.js";
 import type { Inputs } from "../gen/eks.js";
 import type { Operations } from "../operation.js";

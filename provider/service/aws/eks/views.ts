@@ -1,8 +1,10 @@
 // What the views of all resources share: ARNs, times, tags, subnets and updates.
+
+import type { Json } from "../../../base/json.js";
 import type { UpdateRequest } from "../../clusters/change.js";
 import { invalid } from "../../core/errors.js";
 import { issuesOf, notReadyCode, unreachableCode } from "../../core/health.js";
-import type { Issue, Json, Kind, Resource, Tags, Update } from "../../core/model.js";
+import type { Issue, Kind, Resource, Tags, Update } from "../../core/model.js";
 import type { Project } from "../../core/project.js";
 
 export const arnTypes: Readonly<Record<Kind, string>> = {

@@ -18,7 +18,7 @@ it("writes honest_cluster and its groups with import blocks, and no secret", () 
   const text = managedConfiguration(cluster, "prod.bundle");
   expect(text).toContain('import {\n  to = honest_cluster.prod\n  id = "bundle:prod.bundle"\n}');
   expect(text).toContain('id = "bundle:prod.bundle#web"');
-  expect(text).toContain("cluster = honest_cluster.prod.handle");
+  expect(text).toMatch(/cluster += honest_cluster\.prod\.handle/);
   expect(text).toContain('"kubelet.v" = "$${2}"');
   expect(text).toContain("passphrase = var.backup_target_passphrase");
   expect(text).toContain('variable "backup_target_s3_secret_access_key" {');

@@ -8,9 +8,10 @@ import { Cluster } from "../../../../../constructs/index.js";
 import { fromCamel, toCamel } from "../../../../../constructs/spec/casing.js";
 import type { CloudName } from "../../../../../constructs/spec/defaults.js";
 import type { NodeGroupProps } from "../../../../../constructs/spec/gen/spec.js";
+import type { Json } from "../../../../../provider/base/json.js";
 import { evaluateCluster, evaluateGroup, forGroups, neededByGroups } from "../../../../../provider/composite/evaluate.js";
 import { dependenciesOf } from "../../../../../provider/composite/graph.js";
-import { type Json, managedClouds, parseSpec } from "../../../../../provider/composite/input.js";
+import { managedClouds, parseSpec } from "../../../../../provider/composite/input.js";
 import type { StackJson } from "../../../../support/checks/stack-graph.js";
 import { inputOf, type Want } from "../../../../support/fixtures/cloud-specs.js";
 

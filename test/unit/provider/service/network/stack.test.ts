@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Args } from "../../../../../constructs/iaas/resource.js";
+import type { Json } from "../../../../../provider/base/json.js";
 import { parseSpec } from "../../../../../provider/composite/input.js";
 import { merged } from "../../../../../provider/service/core/json.js";
-import type { Json } from "../../../../../provider/service/core/model.js";
 import { slotConfig } from "../../../../../provider/service/network/networks.js";
 import { hasAddresses, stackOf } from "../../../../../provider/service/network/stack.js";
 import { argumentProblems, cloudSchema } from "../../../../support/fixtures/cloud-schema.js";
