@@ -2,14 +2,10 @@
 
 import { isChartCni } from "../../../constructs/spec/pod-networks.js";
 import { count } from "../../base/plural.js";
-import { addonTable } from "../../cluster/health/status/addons.js";
-import { apiServerTable } from "../../cluster/health/status/api-servers.js";
-import { poolTable } from "../../cluster/health/status/autoscaling.js";
+import { features } from "../../cluster/health/features/registry.js";
 import type { AvailabilityReport, SpanReport } from "../../cluster/health/status/availability.js";
 import { costText } from "../../cluster/health/status/cost.js";
 import { ago, short, span, table } from "../../cluster/health/status/format.js";
-import { gpuTable } from "../../cluster/health/status/gpus.js";
-import { cloudTables } from "../../cluster/health/status/integration.js";
 import type { StatusReport } from "../../cluster/health/status/shape.js";
 import type { SnapshotsReport } from "../../cluster/health/status/snapshots.js";
 import { isAhead } from "../../cluster/lifecycle/rollout/snapshots.js";
@@ -56,13 +52,9 @@ export function statusText(report: StatusReport): string {
     [`${report.cluster}${version}  ${report.endpoint}  ${report.verdict}`],
     ...(report.members.length > 0 ? [members] : []),
     ...(report.nodes.length > 0 ? [nodes] : []),
-    poolTable(report.autoscaling),
-    gpuTable(report.gpus),
-    ...cloudTables(report),
+    ...features.flatMap((feature) => feature.tables(report)),
     ...(report.certificates.length > 0 ? [certificates] : []),
     ...(report.availability.length > 0 ? [availabilityTable(report.availability)] : []),
-    apiServerTable(report.api_servers),
-    addonTable(report.addons),
     snapshotLines(report.snapshots, report.at),
     table(
       ["", ""],

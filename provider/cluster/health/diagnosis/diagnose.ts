@@ -1,14 +1,9 @@
 // Ranks the likely causes of a cluster's problems. Pure.
 
-import { ofAddons } from "./addons.js";
-import { ofApiServers } from "./api-servers.js";
-import { ofAutoscaler } from "./autoscaler.js";
+import { type FeatureFields, features, unreadFeatures } from "../features/registry.js";
 import { ofBudgets } from "./budgets.js";
-import { ofCloudControllers } from "./cloud-controllers.js";
 import { type Cause, causes, type Evidence, type Finding } from "./evidence.js";
-import { ofGpus } from "./gpus.js";
 import { ofHosted } from "./hosted.js";
-import { ofIntegration } from "./integration.js";
 import { ofIssuer } from "./issuer.js";
 import { consoleAdvice, ofMachines, retryAdvice } from "./machines.js";
 import { ofNodes } from "./nodes.js";
@@ -17,27 +12,20 @@ import { ofReach } from "./reach.js";
 import { ofUnjoinedServers } from "./refused-address.js";
 import { ofTunnelNames } from "./tunnel-names.js";
 
+export interface Gathered extends Evidence {
+  /** Absent if the cluster cannot be read. */
+  readonly features?: FeatureFields;
+}
+
 const sureness = ["certain", "likely", "possible"] as const;
 
 /** Sorted by confidence, then root causes before their effects. Empty if no problem is found. */
-export function diagnose(evidence: Evidence): readonly Finding[] {
+export function diagnose(evidence: Gathered): readonly Finding[] {
+  const checks = [ofReach, ofHosted, ofMachines, ofNodes, ofPods, ofUnjoinedServers, ofTunnelNames, ofBudgets, ofIssuer];
   const found = [
-    ofReach,
-    ofHosted,
-    ofMachines,
-    ofNodes,
-    ofPods,
-    ofUnjoinedServers,
-    ofTunnelNames,
-    ofBudgets,
-    ofAddons,
-    ofAutoscaler,
-    ofIntegration,
-    ofGpus,
-    ofCloudControllers,
-    ofIssuer,
-    ofApiServers,
-  ].flatMap((check) => check(evidence));
+    ...checks.flatMap((check) => check(evidence)),
+    ...features.flatMap((feature) => feature.findings(evidence.features ?? unreadFeatures, evidence)),
+  ];
   const all = found.length === 0 && evidence.refused !== null ? [unknown(evidence)] : mergeByCause(found);
   return [...all].sort(
     (a, b) => sureness.indexOf(a.sureness) - sureness.indexOf(b.sureness) || causes.indexOf(a.cause) - causes.indexOf(b.cause),

@@ -4,10 +4,7 @@ import type { Cni } from "../../../../constructs/spec/pod-networks.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import type { Failure } from "../../../clients/kube/outcome.js";
 import type { VoterState } from "../../lifecycle/rollout/facts.js";
-import type { AddonReport } from "../status/addons.js";
-import type { AutoscalingReport } from "../status/autoscaling.js";
 import type { HostedReport } from "../status/hosted.js";
-import type { CloudStatus } from "../status/integration.js";
 import type { IssuerEvidence } from "./read-issuer.js";
 
 /** How far a connection to the API endpoint gets. */
@@ -62,11 +59,7 @@ export interface Evidence {
   readonly pods: readonly KubeObject[];
   /** Events of type Warning. */
   readonly events: readonly KubeObject[];
-  /** Absent if the cluster cannot be read. */
-  readonly cloud?: CloudStatus;
   readonly budgets: readonly KubeObject[];
-  readonly autoscaling?: AutoscalingReport | null;
-  readonly addons?: readonly AddonReport[];
   /** Deployments and DaemonSets of kube-system; null = they could not be listed. */
   readonly workloads: readonly KubeObject[] | null;
   /** The names of the nodes in the Terraform state. */

@@ -11,11 +11,10 @@ import type { ClusterAccess } from "../../access/access.js";
 import { clientOf } from "../../access/client.js";
 import { isUnschedulable } from "../../lifecycle/facts/node-status.js";
 import { factsLimitMs, factsOf, readClusterObjects } from "../../lifecycle/facts/read.js";
+import { readFeatures } from "../features/registry.js";
 import { engineHost } from "../local/engine-host.js";
-import { readAddonReports } from "../status/addons.js";
-import { readAutoscaling } from "../status/autoscaling.js";
 import { clusterState } from "../status/from-state.js";
-import { readCloudStatus } from "../status/integration.js";
+import type { Gathered } from "./diagnose.js";
 import type { Evidence } from "./evidence.js";
 import { probeEndpoint } from "./handshake.js";
 import { readHosted } from "./hosted.js";
@@ -29,7 +28,7 @@ export async function gather(
   env: Environment,
   signal: AbortSignal,
   clock: Clock = systemClock,
-): Promise<Evidence> {
+): Promise<Gathered> {
   const known = clusterState(state, access.cluster);
   const controlPlanes = known.machines.filter((m) => m.role === "control-plane").map((m) => m.name);
   const client = clientOf(access);
@@ -37,16 +36,13 @@ export async function gather(
     const seen: Promise<LocalEvidence> = isLocal(state)
       ? localMachines(access.cluster, controlPlanes, engineHost(env), signal)
       : Promise.resolve({ machines: null, balancer: null });
-    const [hosted, autoscaling, addons, issuer, reach, kubernetes, machines] = await Promise.all([
+    const [hosted, issuer, reach, kubernetes, machines] = await Promise.all([
       readHosted(state, access.cluster, signal),
-      readAutoscaling(client, signal),
-      readAddonReports(client, state, access.cluster, signal),
       readIssuer(known.issuer ?? null, env, signal),
       probeEndpoint(access.endpoint, access.caBundle, access.serverName),
-      readObjects(client, signal),
+      readObjects(client, state, access.cluster, signal),
       seen,
     ]);
-    const cloud = kubernetes.refused ? {} : { cloud: await readCloudStatus(client, state, access.cluster, {}, signal) };
     signal.throwIfAborted();
     return {
       cluster: access.cluster,
@@ -54,10 +50,7 @@ export async function gather(
       now: clock.now(),
       reach,
       issuer,
-      addons,
-      autoscaling,
       ...kubernetes,
-      ...cloud,
       memberships: known.memberships.map((m) => m.nodeName),
       controlPlanes,
       ...(hosted.length > 0 ? { hosted } : {}),
@@ -74,9 +67,9 @@ export async function gather(
   }
 }
 
-type Objects = Pick<Evidence, "refused" | "nodes" | "etcd" | "pods" | "events" | "budgets" | "workloads">;
+type Objects = Pick<Gathered, "features" | "refused" | "nodes" | "etcd" | "pods" | "events" | "budgets" | "workloads">;
 
-async function readObjects(client: KubeClient, signal: AbortSignal): Promise<Objects> {
+async function readObjects(client: KubeClient, state: State, cluster: string, signal: AbortSignal): Promise<Objects> {
   const snapshot = await readClusterObjects(client, signal);
   if (!snapshot.ok) return { refused: snapshot.failure, nodes: [], etcd: {}, pods: [], events: [], budgets: [], workloads: null };
   const call = { signal, timeoutMs: factsLimitMs };
@@ -88,7 +81,9 @@ async function readObjects(client: KubeClient, signal: AbortSignal): Promise<Obj
   const system = { namespace: "kube-system" };
   const { nodes } = snapshot.value;
   const cordoned = nodes.filter(isUnschedulable).map((node) => list("v1", "Pod", { fieldSelector: `spec.nodeName=${node.metadata.name}` }));
-  const [waiting, own, events, budgets, deployments, daemons, ...onCordoned] = await Promise.all([
+  const facts = factsOf(snapshot.value);
+  const [features, waiting, own, events, budgets, deployments, daemons, ...onCordoned] = await Promise.all([
+    readFeatures({ cluster, client, state, nodes, facts, signal }),
     list("v1", "Pod", { fieldSelector: "status.phase!=Running" }),
     list("v1", "Pod", system),
     list("v1", "Event", { fieldSelector: "type=Warning" }),
@@ -103,7 +98,8 @@ async function readObjects(client: KubeClient, signal: AbortSignal): Promise<Obj
   return {
     refused: null,
     nodes,
-    etcd: factsOf(snapshot.value).etcd,
+    features,
+    etcd: facts.etcd,
     pods: [...pods.values()],
     events: events ?? [],
     budgets: budgets ?? [],

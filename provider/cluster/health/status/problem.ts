@@ -4,3 +4,8 @@ export interface Problem {
   readonly severity: "problem" | "note";
   readonly text: string;
 }
+
+export const problem = (text: string): Problem => ({ severity: "problem", text });
+export const note = (text: string): Problem => ({ severity: "note", text });
+
+export const withPeriod = (sentence: string): string => (/[.!?]$/.test(sentence) ? sentence : `${sentence}.`);

@@ -5,12 +5,11 @@ import type { NodeFacts } from "../../lifecycle/rollout/facts.js";
 import { describeTarget, migrationOf } from "../../lifecycle/rollout/migration-lease.js";
 import { snapshotConcerns } from "../../lifecycle/rollout/snapshots.js";
 import { mixedVersions } from "../../lifecycle/rollout/versions.js";
-import { addonTrouble } from "./addons.js";
-import { autoscalerTrouble, autoscalingNotes, nodesInTransition } from "./autoscaling.js";
+import { nodesInTransition } from "../features/autoscaling.js";
+import { features } from "../features/registry.js";
 import { ago, short, span } from "./format.js";
 import type { ClusterState } from "./from-state.js";
-import { gpuProblems } from "./gpus.js";
-import { cloudProblems } from "./integration.js";
+import { note, problem, withPeriod } from "./problem.js";
 import type { CertificateReport, MemberReport, NodeReport, Problem, StatusReport } from "./shape.js";
 
 type Found = Omit<StatusReport, "verdict" | "problems">;
@@ -21,9 +20,6 @@ const longBootMs = 10 * 60_000;
 const dayMs = 86_400_000;
 
 const seeDoctor = "Run honest-paas doctor to check the endpoint and the machines and find the likely cause.";
-
-const problem = (text: string): Problem => ({ severity: "problem", text });
-const note = (text: string): Problem => ({ severity: "note", text });
 
 export function findProblems(
   found: Found,
@@ -38,17 +34,12 @@ export function findProblems(
     ...ofLifecycle(found),
     ...ofEtcd(found, now),
     ...found.nodes.flatMap((node) => (scaling.has(node.name) ? [] : ofNode(node, now))),
-    ...[autoscalerTrouble(found.autoscaling) ?? []].flat().map(problem),
-    ...autoscalingNotes(found.autoscaling).map(note),
     ...ofMissing(found, state),
     ...ofLease(found),
     ...certificates,
     ...ofVersions(found),
     ...ofHealth(found),
-    ...gpuProblems(found.gpus),
-    ...cloudProblems(found),
-    ...found.addons.flatMap((addon) => addonTrouble(addon) ?? []).map(problem),
-    ...found.api_servers.flatMap(({ node, problems }) => problems.map((what) => problem(`${node}: ${withPeriod(what)}`))),
+    ...features.flatMap((feature) => feature.problems(found)),
     ...snapshotConcerns(nodes, now).map((line) => problem(`Snapshots: ${line}.`)),
     ...ofPending(found),
     ...ofFixes(found),
@@ -192,8 +183,6 @@ const ofHealth = ({ health }: Found): readonly Problem[] =>
     ...problems.map((what) => problem(`${node}: ${withPeriod(what)}`)),
     ...healed.map((what) => note(`The agent on ${node} made a repair: ${withPeriod(what)}`)),
   ]);
-
-const withPeriod = (sentence: string): string => (/[.!?]$/.test(sentence) ? sentence : `${sentence}.`);
 
 function ofPending({ pending, window }: Found): readonly Problem[] {
   if (pending.length === 0) return [];

@@ -6,10 +6,8 @@ import type { State } from "../../../terraform/runner/state.js";
 import type { ClusterAccess } from "../../access/access.js";
 import { clientOf } from "../../access/client.js";
 import { factsOf, readClusterObjects } from "../../lifecycle/facts/read.js";
-import { readAddonReports } from "./addons.js";
-import { readAutoscaling } from "./autoscaling.js";
+import { readFeatures, unreadFeatures } from "../features/registry.js";
 import { clusterState, controlPlaneNames } from "./from-state.js";
-import { noCloudStatus, readCloudStatus } from "./integration.js";
 import { reportOf } from "./report.js";
 import { readVersions } from "./running.js";
 import { servedCertificates } from "./served.js";
@@ -26,14 +24,14 @@ export async function readStatus(
   const client = clientOf(access);
   try {
     const members = controlPlaneNames(known).length;
-    const [autoscaling, addons, snapshot, served, running] = await Promise.all([
-      readAutoscaling(client, signal),
-      readAddonReports(client, state, access.cluster, signal),
+    const [snapshot, served, running] = await Promise.all([
       readClusterObjects(client, signal),
       servedCertificates(access.endpoint, members),
       readVersions(client, signal),
     ]);
-    const cloud = snapshot.ok ? await readCloudStatus(client, state, access.cluster, factsOf(snapshot.value).nodes, signal) : noCloudStatus;
+    const features = snapshot.ok
+      ? await readFeatures({ cluster: access.cluster, client, state, nodes: snapshot.value.nodes, facts: factsOf(snapshot.value), signal })
+      : unreadFeatures;
     signal.throwIfAborted();
     return reportOf({
       cluster: access.cluster,
@@ -42,9 +40,7 @@ export async function readStatus(
       snapshot: snapshot.ok ? snapshot.value : describeFailure(snapshot.failure),
       served,
       running,
-      cloud,
-      addons,
-      autoscaling,
+      features,
       now: snapshot.ok ? snapshot.value.at : clock.now(),
     });
   } finally {

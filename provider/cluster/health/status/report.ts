@@ -7,15 +7,11 @@ import type { KubeObject } from "../../../clients/kube/object.js";
 import { isMemberNode } from "../../lifecycle/facts/member-reports.js";
 import { agentStatus, isControlPlane, isFresh, readiness } from "../../lifecycle/facts/node-status.js";
 import { type ClusterObjects, factsOf, freshReports } from "../../lifecycle/facts/read.js";
-import type { AddonReport } from "./addons.js";
+import { type FeatureFields, unreadFeatures } from "../features/registry.js";
 import { healthReports, nearestExpiry } from "./agent-reports.js";
-import { apiServerStatuses } from "./api-servers.js";
-import type { AutoscalingReport } from "./autoscaling.js";
 import { availabilityReports } from "./availability.js";
 import { type Time, timeOf } from "./format.js";
 import { type ClusterState, controlPlaneNames, windowReport } from "./from-state.js";
-import { gpuReports } from "./gpus.js";
-import { type CloudStatus, noCloudStatus } from "./integration.js";
 import { findProblems } from "./problems.js";
 import type { RunningVersions } from "./running.js";
 import type { CertificateReport, MemberReport, NodeReport, StatusReport } from "./shape.js";
@@ -30,10 +26,8 @@ export interface StatusInput {
   readonly snapshot: ClusterObjects | string;
   readonly served: readonly X509Certificate[];
   readonly running: RunningVersions;
-  /** @default no manager and no integration */
-  readonly cloud?: CloudStatus;
-  readonly autoscaling?: AutoscalingReport | null;
-  readonly addons?: readonly AddonReport[];
+  /** @default none is in use */
+  readonly features?: FeatureFields;
   /** Milliseconds since the epoch. */
   readonly now: number;
 }
@@ -76,11 +70,7 @@ export function reportOf(read: StatusInput): StatusReport {
     snapshots: unread ? [] : snapshotReports(snapshot),
     health: healthReports(objects),
     cni: unread ? null : markerFrom(snapshot.marker).cni,
-    gpus: gpuReports(objects),
-    ...(read.cloud ?? noCloudStatus),
-    autoscaling: read.autoscaling ?? null,
-    addons: read.addons ?? [],
-    api_servers: apiServerStatuses(objects),
+    ...(read.features ?? unreadFeatures),
   };
   const problems = findProblems(found, state, now, facts?.nodes);
   const trouble = problems.some(({ severity }) => severity === "problem");

@@ -2,20 +2,16 @@
 
 import type { MonthlyCost } from "../../../../constructs/spec/cost.js";
 import type { VoterState } from "../../lifecycle/rollout/facts.js";
-import type { AddonReport } from "./addons.js";
 import type { ExpiryReport, HealthReport } from "./agent-reports.js";
-import type { ApiServerStatus } from "./api-servers.js";
-import type { AutoscalingReport } from "./autoscaling.js";
 import type { AvailabilityReport } from "./availability.js";
 import type { Time } from "./format.js";
 import type { WindowReport } from "./from-state.js";
-import type { GpuReport } from "./gpus.js";
 import type { HostedReport } from "./hosted.js";
-import type { CloudStatus } from "./integration.js";
 import type { Problem } from "./problem.js";
 
 export type { Problem };
 
+import type { FeatureFields } from "../features/registry.js";
 import type { SnapshotsReport } from "./snapshots.js";
 
 export interface MemberReport {
@@ -64,7 +60,7 @@ export interface CertificateReport {
   /** Whether the cluster CA signed it. Always true for a CA. */
   readonly trusted: boolean;
 }
-export interface StatusReport extends CloudStatus {
+export interface StatusReport extends FeatureFields {
   readonly format: 1;
   readonly cluster: string;
   readonly endpoint: string;
@@ -102,16 +98,9 @@ export interface StatusReport extends CloudStatus {
   readonly snapshots: readonly SnapshotsReport[];
   /** One entry for each node that reports its health. */
   readonly health: readonly HealthReport[];
-  /** One entry for each control plane node with OIDC, encryption, a rotated service account key or an audit log. */
-  readonly api_servers: readonly ApiServerStatus[];
-  /** null if no node group is autoscaled. */
-  readonly autoscaling: AutoscalingReport | null;
-  readonly addons: readonly AddonReport[];
   /** The pod network of the last apply; null if the cluster cannot be read or was never ready. */
   readonly cni: string | null;
   /** The issuer of service account tokens; null without workload identity. */
   readonly oidc_issuer: string | null;
-  /** One entry for each node of a GPU node group. */
-  readonly gpus: readonly GpuReport[];
   readonly problems: readonly Problem[];
 }

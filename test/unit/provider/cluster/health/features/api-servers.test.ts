@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
-import { ofApiServers } from "../../../../../../provider/cluster/health/diagnosis/api-servers.js";
 import type { Evidence } from "../../../../../../provider/cluster/health/diagnosis/evidence.js";
-import { apiServerStatuses, apiServerTable } from "../../../../../../provider/cluster/health/status/api-servers.js";
+import { apiServerStatuses, apiServerTable, ofApiServers } from "../../../../../../provider/cluster/health/features/api-servers.js";
 import { kubeNode } from "../../../../../support/fixtures/kube-node.js";
 
 const node = (name: string, report: string) => kubeNode(name, { annotations: { "honest-paas.dev/api-server": report } });

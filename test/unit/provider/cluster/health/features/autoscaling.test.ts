@@ -1,12 +1,11 @@
 import { expect, it } from "vitest";
-import { ofAutoscaler } from "../../../../../../provider/cluster/health/diagnosis/autoscaler.js";
-import type { Evidence } from "../../../../../../provider/cluster/health/diagnosis/evidence.js";
 import {
   autoscalingNotes,
   nodesInTransition,
+  ofAutoscaler,
   poolTable,
   readAutoscaling,
-} from "../../../../../../provider/cluster/health/status/autoscaling.js";
+} from "../../../../../../provider/cluster/health/features/autoscaling.js";
 import { revisionOf, Simulation } from "../../../../../support/autoscaling/simulation.js";
 
 const read = (world: Simulation) => readAutoscaling(world.client, world.options.signal);
@@ -44,6 +43,6 @@ it.each([
       spec: {},
       status: { containerStatuses: [{ name: "cluster-autoscaler", state }] },
     });
-  const fixes = ofAutoscaler({ autoscaling: await read(world) } as Evidence).flatMap((finding) => finding.fix);
+  const fixes = ofAutoscaler({ autoscaling: await read(world) }).flatMap((finding) => finding.fix);
   expect(fixes).toEqual(fix === undefined ? [] : [expect.stringContaining(fix)]);
 });

@@ -1,9 +1,12 @@
-// The addons in a status report. They are read from the cluster, so one that no state holds is listed too.
+// The addons in status and doctor. They are read from the cluster, so one that no state holds is listed too.
 import type { KubeClient } from "../../../clients/kube/client.js";
 import type { State } from "../../../terraform/runner/state.js";
 import { type AddonStatus, addonHealth, surveyAddons } from "../../addons/survey.js";
 import { factsLimitMs } from "../../lifecycle/facts/read.js";
-import { table } from "./format.js";
+import type { Finding } from "../diagnosis/evidence.js";
+import { table } from "../status/format.js";
+import { problem } from "../status/problem.js";
+import type { HealthFeature } from "./feature.js";
 
 export interface AddonReport {
   readonly name: string;
@@ -24,12 +27,7 @@ function addonsIn({ resources }: State, cluster: string): readonly string[] {
 }
 
 /** Empty if the API cannot be read, which the report says elsewhere. */
-export async function readAddonReports(
-  client: KubeClient,
-  state: State,
-  cluster: string,
-  signal: AbortSignal,
-): Promise<readonly AddonReport[]> {
+async function readAddonReports(client: KubeClient, state: State, cluster: string, signal: AbortSignal): Promise<readonly AddonReport[]> {
   const survey = await surveyAddons(client, { signal, timeoutMs: factsLimitMs });
   if (!survey.ok) return [];
   const { records, live } = survey.value;
@@ -58,12 +56,12 @@ const troubles: Readonly<Record<AddonReport["status"], string | null>> = {
 };
 
 /** One sentence; null for a healthy addon. */
-export function addonTrouble({ name, status, health_issues: issues }: AddonReport): string | null {
+function addonTrouble({ name, status, health_issues: issues }: AddonReport): string | null {
   const trouble = troubles[status];
   return trouble && `Addon ${name} ${trouble}${issues.length > 0 ? `: ${issues.join("; ")}` : ""}.`;
 }
 
-export const addonTable = (addons: readonly AddonReport[]): readonly string[] =>
+const addonTable = (addons: readonly AddonReport[]): readonly string[] =>
   addons.length === 0
     ? []
     : table(
@@ -76,3 +74,20 @@ export const addonTable = (addons: readonly AddonReport[]): readonly string[] =>
           one.namespace ?? "-",
         ]),
       );
+
+const ofAddons = (addons: readonly AddonReport[]): readonly Finding[] =>
+  addons.flatMap((addon) => {
+    const text = addonTrouble({ ...addon, health_issues: [] });
+    const pods = `Find the cause with: kubectl -n ${addon.namespace} get pods,events`;
+    const apply = "Run terraform apply: it continues where the last one stopped, and shows the error if it fails again.";
+    const fix = [...(addon.health_issues.length > 0 ? [pods] : []), ...(addon.status === "DEGRADED" ? [] : [apply])];
+    return text === null ? [] : [{ cause: "addon", sureness: "certain", text, evidence: addon.health_issues, fix }];
+  });
+
+export const addons: HealthFeature<{ readonly addons: readonly AddonReport[] }> = {
+  unread: { addons: [] },
+  read: async ({ client, state, cluster, signal }) => ({ addons: await readAddonReports(client, state, cluster, signal) }),
+  problems: (found) => found.addons.flatMap((addon) => addonTrouble(addon) ?? []).map(problem),
+  tables: (found) => [addonTable(found.addons)],
+  findings: (found) => ofAddons(found.addons),
+};

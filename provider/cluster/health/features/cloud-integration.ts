@@ -3,12 +3,16 @@ import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
 import { managerLabel, managerLeaseKey, managerReport } from "../../../clients/kube/manager.js";
 import { type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
 import type { State } from "../../../terraform/runner/state.js";
+import { waitingReasons } from "../../components/await-manager.js";
 import { type CloudBalancer, type CloudVolume, cloudNames, listBalancers, listVolumes } from "../../components/cloud-objects.js";
 import { record } from "../../lifecycle/facts/node-status.js";
 import type { Facts } from "../../lifecycle/rollout/facts.js";
 import { oldProviderIdsText, withOldProviderId } from "../../lifecycle/rollout/provider-ids.js";
-import { table } from "./format.js";
-import type { Problem } from "./problem.js";
+import { ofCloudControllers } from "../diagnosis/cloud-controllers.js";
+import { type Evidence, type Finding, reinstallAdvice } from "../diagnosis/evidence.js";
+import { table } from "../status/format.js";
+import type { Problem } from "../status/problem.js";
+import type { HealthFeature } from "./feature.js";
 
 export interface ManagerStatus {
   /** The Deployment in kube-system. */
@@ -35,8 +39,6 @@ export interface CloudStatus {
   /** null without cloud_integration. */
   readonly cloud_integration: IntegrationStatus | null;
 }
-
-export const noCloudStatus: CloudStatus = { managers: [], cloud_integration: null };
 
 async function readManagers(client: KubeClient, call: CallOptions): Promise<readonly ManagerStatus[]> {
   const deployments = await client.list("apps/v1", "Deployment", { ...call, namespace: systemNamespace, labelSelector: managerLabel });
@@ -130,3 +132,56 @@ export const cloudTables = ({ managers, cloud_integration: found }: CloudStatus)
     (found?.volumes ?? []).map(({ id, size, claim, phase }) => [id, size, claim ?? "-", phase]),
   ),
 ];
+
+function ofManager({ name, leader, problems }: ManagerStatus, pods: readonly KubeObject[]): readonly Finding[] {
+  const logs = `Read its log: kubectl -n kube-system logs -l ${managerLabel}=${name} --all-containers`;
+  const finding = (text: string, evidence: readonly string[], ...fix: readonly string[]): readonly Finding[] => [
+    { cause: "cloud-controller", sureness: "certain", text, evidence, fix },
+  ];
+  if (leader !== null) return problems.length === 0 ? [] : finding(`${name} cannot do some of its work.`, problems, logs);
+  const own = pods.filter(({ metadata }) => metadata.labels?.[managerLabel] === name);
+  const evidence = own.length === 0 ? ["it has no pod"] : waitingReasons(own);
+  return finding(
+    `No replica of ${name} holds its Lease, so its controllers do not run.`,
+    evidence,
+    own.length === 0 ? reinstallAdvice : logs,
+  );
+}
+
+/** `name` is "namespace/name". */
+function ofWaiting(kind: string, name: string, lacks: string, events: readonly KubeObject[]): Finding {
+  const about = ({ involvedObject }: KubeObject): boolean => {
+    const object = record(involvedObject);
+    return object.kind === kind && `${object.namespace}/${object.name}` === name;
+  };
+  const evidence = [...new Set(events.filter(about).map(({ message }) => `${name}: ${String(message)}`))];
+  const [namespace, short] = name.split("/");
+  return {
+    cause: "cloud-controller",
+    sureness: evidence.length > 0 ? "certain" : "possible",
+    text: `${kind} ${name} has no ${lacks}.`,
+    evidence,
+    fix: [
+      evidence.length > 0
+        ? `Correct what its events report: kubectl -n ${namespace} describe ${kind.toLowerCase()} ${short}`
+        : "A cloud may need a few minutes. If nothing changes, check the pods of the cloud's controllers: kubectl -n kube-system get pods",
+    ],
+  };
+}
+
+function ofIntegration({ managers, cloud_integration: found }: CloudStatus, { pods, events }: Evidence): readonly Finding[] {
+  const services = (found?.load_balancers ?? []).filter(({ address }) => address === null);
+  return [
+    ...managers.flatMap((manager) => ofManager(manager, pods)),
+    ...services.map(({ service }) => ofWaiting("Service", service, "address", events)),
+    ...(found?.pending_claims ?? []).map((claim) => ofWaiting("PersistentVolumeClaim", claim, "volume", events)),
+  ];
+}
+
+export const cloudIntegration: HealthFeature<CloudStatus> = {
+  unread: { managers: [], cloud_integration: null },
+  read: ({ client, state, cluster, facts, signal }) => readCloudStatus(client, state, cluster, facts.nodes, signal),
+  problems: cloudProblems,
+  tables: cloudTables,
+  findings: (found, evidence) => [...ofIntegration(found, evidence), ...ofCloudControllers(evidence)],
+};

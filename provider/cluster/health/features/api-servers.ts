@@ -1,9 +1,12 @@
-// Issuers, keys and audit log of each API server, for status and doctor. Pure.
+// Issuers, keys and audit log of each API server, for status and doctor.
 
 import type { KeyStage } from "../../../../constructs/blueprint/api-server.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { type ApiServerReport, apiServerReport } from "../../lifecycle/facts/api-server-report.js";
-import { table } from "./format.js";
+import type { Evidence, Finding } from "../diagnosis/evidence.js";
+import { table } from "../status/format.js";
+import { problem, withPeriod } from "../status/problem.js";
+import type { HealthFeature } from "./feature.js";
 
 export interface ApiServerStatus extends Omit<ApiServerReport, "since" | "oidc"> {
   readonly node: string;
@@ -34,3 +37,28 @@ const rowOf = ({ node, issuers, encryption, service_account, audit }: ApiServerS
 
 export const apiServerTable = (statuses: readonly ApiServerStatus[]): readonly string[] =>
   statuses.length === 0 ? [] : table(["API SERVER", "OIDC ISSUERS", "ENCRYPTION", "SERVICE ACCOUNTS", "AUDIT"], statuses.map(rowOf));
+
+export function ofApiServers({ nodes }: Evidence): readonly Finding[] {
+  const evidence = apiServerStatuses(nodes).flatMap(({ node, problems }) => problems.map((problem) => `${node}: ${problem}`));
+  if (evidence.length === 0) return [];
+  return [
+    {
+      cause: "access",
+      sureness: "certain",
+      evidence,
+      text: "Control plane nodes cannot use an OIDC issuer or the bucket of the audit log.",
+      fix: [
+        "Check that the nodes can reach that server, and its URL, CA and keys in access_config.oidc or audit.target. The agents retry by themselves, and client certificates keep working.",
+      ],
+    },
+  ];
+}
+
+/** One entry for each control plane node with OIDC, encryption, a rotated service account key or an audit log. */
+export const apiServers: HealthFeature<{ readonly api_servers: readonly ApiServerStatus[] }> = {
+  unread: { api_servers: [] },
+  read: async ({ nodes }) => ({ api_servers: apiServerStatuses(nodes) }),
+  problems: (found) => found.api_servers.flatMap(({ node, problems }) => problems.map((what) => problem(`${node}: ${withPeriod(what)}`))),
+  tables: (found) => [apiServerTable(found.api_servers)],
+  findings: (_, evidence) => ofApiServers(evidence),
+};

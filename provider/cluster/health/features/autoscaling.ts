@@ -9,7 +9,10 @@ import { progressOf } from "../../autoscaling/progress.js";
 import { listPools, type StoredPool } from "../../autoscaling/store.js";
 import { record } from "../../lifecycle/facts/node-status.js";
 import { factsLimitMs } from "../../lifecycle/facts/read.js";
-import { short, table } from "./format.js";
+import type { Finding } from "../diagnosis/evidence.js";
+import { short, table } from "../status/format.js";
+import { note, problem } from "../status/problem.js";
+import type { HealthFeature } from "./feature.js";
 
 export interface ElasticMachineReport {
   /** Its Node; the machine's name until the cloud has created it. */
@@ -38,6 +41,11 @@ export interface AutoscalingReport {
   /** The Cluster Autoscaler's container: "Running", "Missing" if there is no pod, or why it waits, such as "ImagePullBackOff". */
   readonly autoscaler: string;
   readonly pools: readonly PoolReport[];
+}
+
+export interface AutoscalingStatus {
+  /** null if no node group is autoscaled. */
+  readonly autoscaling: AutoscalingReport | null;
 }
 
 const stateOf = ({ failure, leaving, readyAt }: MachineRecord): ElasticMachineReport["state"] =>
@@ -123,3 +131,30 @@ export const poolTable = (report: AutoscalingReport | null): readonly string[] =
           String(outdated),
         ]),
       );
+
+function fixFor(state: string): string {
+  if (state === "Missing") return "Set autoscaler on the cluster, and run terraform apply.";
+  if (/Image/.test(state))
+    return "Control plane nodes must be able to pull registry.k8s.io/autoscaling/cluster-autoscaler: add it to your mirror, or to iaas.local.images on the local cloud.";
+  return `Read its log: kubectl -n kube-system logs deployment/${autoscalerName} -c ${autoscalerContainer} --previous.`;
+}
+
+export function ofAutoscaler({ autoscaling }: AutoscalingStatus): readonly Finding[] {
+  const text = autoscalerTrouble(autoscaling);
+  if (text === null || autoscaling === null) return [];
+  const evidence = autoscaling.pools.map(
+    ({ group, size, max_size }) => `node group ${group} has ${size} of at most ${max_size} elastic machines`,
+  );
+  return [{ cause: "autoscaler", sureness: "certain", text, evidence, fix: [fixFor(autoscaling.autoscaler)] }];
+}
+
+export const autoscaling: HealthFeature<AutoscalingStatus> = {
+  unread: { autoscaling: null },
+  read: async ({ client, signal }) => ({ autoscaling: await readAutoscaling(client, signal) }),
+  problems: (found) => [
+    ...[autoscalerTrouble(found.autoscaling) ?? []].flat().map(problem),
+    ...autoscalingNotes(found.autoscaling).map(note),
+  ],
+  tables: (found) => [poolTable(found.autoscaling)],
+  findings: ofAutoscaler,
+};

@@ -1,8 +1,7 @@
 import { expect, it } from "vitest";
 import type { KubeObject } from "../../../../../../provider/clients/kube/object.js";
 import type { Evidence } from "../../../../../../provider/cluster/health/diagnosis/evidence.js";
-import { ofGpus } from "../../../../../../provider/cluster/health/diagnosis/gpus.js";
-import { gpuProblems, gpuReports, gpuTable } from "../../../../../../provider/cluster/health/status/gpus.js";
+import { gpuProblems, gpuReports, gpuTable, ofGpus } from "../../../../../../provider/cluster/health/features/gpus.js";
 import { kubeNode } from "../../../../../support/fixtures/kube-node.js";
 
 function gpuNode(name: string, gpus: string, { runtime = true, ready = true, osImage = "Ubuntu 24.04.3 LTS" } = {}): KubeObject {

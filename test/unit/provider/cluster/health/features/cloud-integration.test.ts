@@ -3,7 +3,8 @@ import type { KubeClient } from "../../../../../../provider/clients/kube/client.
 import type { KubeObject } from "../../../../../../provider/clients/kube/object.js";
 import { ok } from "../../../../../../provider/clients/kube/outcome.js";
 import { diagnose } from "../../../../../../provider/cluster/health/diagnosis/diagnose.js";
-import { cloudProblems, cloudTables, readCloudStatus } from "../../../../../../provider/cluster/health/status/integration.js";
+import { cloudProblems, cloudTables, readCloudStatus } from "../../../../../../provider/cluster/health/features/cloud-integration.js";
+import { unreadFeatures } from "../../../../../../provider/cluster/health/features/registry.js";
 import { factsOf } from "../../../../../../provider/cluster/lifecycle/facts/read.js";
 import type { State } from "../../../../../../provider/terraform/runner/state.js";
 import { kubeNode } from "../../../../../support/fixtures/kube-node.js";
@@ -68,7 +69,7 @@ it("does not trust the report on an expired Lease, and doctor quotes the events"
     {},
     { involvedObject: { kind: "Service", namespace: "apps", name: "web" }, message: "quota exceeded" },
   );
-  expect(diagnose(evidence({ cloud, events: [event] }))).toMatchObject([
+  expect(diagnose({ ...evidence({ events: [event] }), features: { ...unreadFeatures, ...cloud } })).toMatchObject([
     {
       cause: "cloud-controller",
       text: expect.stringContaining("No replica"),
