@@ -60,7 +60,7 @@ const byHand = `kubectl delete node -l ${adoptedLabel}`;
 
 export async function deleteAdoption(prior: ObjectValue, context: Context): Promise<StateResponse> {
   // The control plane is gone by now.
-  if (clusterRunState(context, accessFrom(prior)).tornDown) return { state: null };
+  if (clusterRunState(context, accessFrom(prior)).isTornDown) return { state: null };
   const options = optionsOf(prior, "delete", context);
   const summary = `Cannot remove the old nodes of cluster ${prior.cluster}`;
   const kept = (code: string, detail: string): StateResponse => ({ state: prior, diagnostics: [error(code, summary, detail)] });

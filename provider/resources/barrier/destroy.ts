@@ -51,7 +51,7 @@ export async function tearDown(prior: ObjectValue, context: Context): Promise<St
   const volumes = prior.on_destroy_volumes === "delete" ? "delete" : "keep";
   const isLocal = integrationOf(prior)?.cloud === "local";
   // Set the flags in this process first, so that nodes can be removed even if the API is unreachable.
-  clusterRunState(context, access).tornDown = true;
+  clusterRunState(context, access).markTornDown();
   tornDownClusters(context).set(cluster, volumes);
   const limitMs = Math.min(timeoutMs(prior, "delete", "10m"), isLocal ? localLimitMs : Number.POSITIVE_INFINITY);
   const left = await teardown(client, { volumes, ...operationOptions(context, limitMs, { cluster }) });

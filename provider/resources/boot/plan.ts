@@ -10,7 +10,7 @@ import { canonicalRevision } from "../../cluster/lifecycle/rollout/verbatim-revi
 import { controlPlaneVersionProblem, runningVersions } from "../../cluster/lifecycle/rollout/versions.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import { equalValues } from "../../terraform/framework/equal.js";
-import type { PlanRequest, PlanResponse } from "../../terraform/framework/resource.js";
+import type { PlanRequest, PlanResponse, Private } from "../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
 import { isObject, text, texts } from "../shared/decode.js";
 import { versionRefused } from "../shared/messages.js";
@@ -46,50 +46,103 @@ const outputs = [
 
 const nothingPending: ObjectValue = { pending: null, pending_count: 0 };
 
+/** An existing machine whose inputs are known. */
+interface Machine {
+  readonly prior: ObjectValue;
+  readonly proposed: ObjectValue;
+  readonly held: Private;
+  /** The cluster at the last refresh. */
+  readonly facts: StoredFacts | null;
+  readonly input: UpdateInput;
+  /** Its etcd disk was lost, so it cannot start with its current document. */
+  readonly diskLost: boolean;
+}
+
+interface Turn {
+  readonly action: ReturnType<typeof decideUpdate>["action"];
+  /** The state as it will be when a new document is rendered. */
+  readonly atUpdate: ObjectValue;
+  /** Set if it waits for a step of a key rotation. */
+  readonly forKeys: Wait | null;
+}
+
+type NewDocument = ReturnType<typeof newDocument>;
+
+/**
+ * 1. A new machine gets its document at once.
+ * 2. A machine with unknown inputs stays as it is.
+ * 3. Impossible restores and key rotations are refused.
+ * 4. The rollout order decides whether the machine is updated now ("take"), later ("wait") or need not be ("keep").
+ * 5. An update to a version that the cluster cannot run is refused.
+ * 6. A machine that is taken, or has lost its disk, gets a new document. Any other keeps its outputs.
+ */
 export function planBoot({ prior, config, proposed: given, private: held }: PlanRequest, now: number): PlanResponse {
   if (given === null) return { planned: null };
   if (prior === null) return planCreate(given);
+  const refused = (diagnostics: readonly Diagnostic[]): PlanResponse => ({ planned: prior, diagnostics });
+
   const proposed = withStoredTexts(prior, given);
   const outdated = olderThanRetired(prior, proposed);
-  if (outdated !== null) return { planned: prior, diagnostics: [outdated] };
+  if (outdated !== null) return refused([outdated]);
   const late = unknownInputs(proposed);
   if (late.length > 0) return planNoOp(prior, config ?? proposed, late, specOf(prior).name);
 
   const facts = storedFacts(held, proposed);
-  const wrong = restoreProblems(prior, proposed, facts, now);
-  if (wrong.length > 0) return { planned: prior, diagnostics: wrong };
+  const wrongRestore = restoreProblems(prior, proposed, facts, now);
+  if (wrongRestore.length > 0) return refused(wrongRestore);
   const input = updateInput(prior, proposed, facts);
-  const lost = !input.restoring && isDiskLost(prior, proposed, input.facts, held);
-  const urgent = lost || input.restoring ? urgentProblems(prior, proposed, held) : [];
-  const keyProblems = [
+  const machine = { prior, proposed, held, facts, input, diskLost: !input.restoring && isDiskLost(prior, proposed, input.facts, held) };
+  const wrongKeys = keyProblems(machine);
+  if (wrongKeys.length > 0) return refused(wrongKeys);
+
+  const turn = decideTurn(machine);
+  const wrongVersion = turn.action === "keep" ? null : refusedVersion(proposed, input);
+  if (wrongVersion !== null) return refused([wrongVersion]);
+
+  const document = renderIfDue(machine, turn);
+  const unsupported = document ? versionProblem(proposed) : [];
+  return unsupported.length > 0 ? refused(unsupported) : planTurn(machine, turn, document);
+}
+
+function keyProblems({ prior, proposed, held, facts, input, diskLost }: Machine): readonly Diagnostic[] {
+  return [
     ...keyringProblems(proposed),
     ...foreignKeyProblems(prior, proposed),
     ...skippedStepProblems(prior, proposed, facts, held),
-    ...urgent,
+    ...(diskLost || input.restoring ? urgentProblems(prior, proposed, held) : []),
   ];
-  if (keyProblems.length > 0) return { planned: prior, diagnostics: keyProblems };
-  const then = withForeseenKeys(stateAtUpdate(prior, proposed, held), proposed, held);
+}
+
+function decideTurn({ prior, proposed, held, input, diskLost }: Machine): Turn {
+  const atUpdate = withForeseenKeys(stateAtUpdate(prior, proposed, held), proposed, held);
   const forKeys = keysWait(prior, proposed, held);
-  const ordered = deferForRotation(decideUpdate(input), then, proposed);
-  const decision = ordered.action === "take" && forKeys ? ({ action: "wait" } as const) : ordered;
+  const ordered = deferForRotation(decideUpdate(input), atUpdate, proposed).action;
+  const action = ordered === "take" && forKeys ? "wait" : ordered;
   // A machine that cannot start with its current document skips the queue. The preflight checks still apply.
-  const action = lost && decision.action === "wait" && !isRevisionKept(prior, proposed) ? "take" : decision.action;
-  const refused = action === "keep" ? null : refusedVersion(proposed, input);
-  if (refused !== null) return { planned: prior, diagnostics: [refused] };
-  const made = lost || action === "take" ? newDocument(prior, proposed, lateOf(then, proposed, lost), facts) : null;
-  const problems = made ? versionProblem(proposed) : [];
-  if (problems.length > 0) return { planned: prior, diagnostics: problems };
+  const skipsQueue = diskLost && action === "wait" && !isRevisionKept(prior, proposed);
+  return { action: skipsQueue ? "take" : action, atUpdate, forKeys };
+}
+
+function renderIfDue({ prior, proposed, facts, diskLost }: Machine, { action, atUpdate }: Turn): NewDocument | null {
+  return diskLost || action === "take" ? newDocument(prior, proposed, lateOf(atUpdate, proposed, diskLost), facts) : null;
+}
+
+function planTurn(
+  { prior, proposed, facts, input, diskLost }: Machine,
+  { action, forKeys }: Turn,
+  document: NewDocument | null,
+): PlanResponse {
   const before = Object.fromEntries(outputs.map((name) => [name, prior[name] ?? null]));
   const kept = { ...proposed, ...before, etcd_disk: namedDisk(prior), ...nothingPending, late_seen: recorded(proposed.late ?? null) };
-  const settled = { ...kept, roster: plannedRoster(prior, proposed), ...made?.values };
+  const settled = { ...kept, roster: plannedRoster(prior, proposed), ...document?.values };
   // A restore uses the late inputs immediately.
-  const warnings = lost ? [diskLostWarning(proposed)] : input.restoring ? [] : lateWarnings(prior, proposed);
+  const warnings = diskLost ? [diskLostWarning(proposed)] : input.restoring ? [] : lateWarnings(prior, proposed);
   switch (action) {
     case "take": {
       const back = input.restoring ? [restoreWarning(proposed, facts)] : [];
       return {
         planned: settled,
-        diagnostics: [...(made?.diagnostics ?? []), ...back, ...pendingWarning(proposed, poolWait(input)), ...warnings],
+        diagnostics: [...(document?.diagnostics ?? []), ...back, ...pendingWarning(proposed, poolWait(input)), ...warnings],
       };
     }
     case "wait": {
@@ -104,7 +157,7 @@ export function planBoot({ prior, config, proposed: given, private: held }: Plan
       const repairing = repair === null ? [] : [repairWarning(proposed)];
       // Equal revisions have equal versions, so this fills in `version` for states from before that output.
       const planned = { ...settled, version: specOf(proposed).version, ...repair, born: keptBorn(prior, proposed) };
-      return { planned, diagnostics: [...(made?.diagnostics ?? []), ...repairing, ...warnings] };
+      return { planned, diagnostics: [...(document?.diagnostics ?? []), ...repairing, ...warnings] };
     }
     case "no-op":
       return { planned: prior };

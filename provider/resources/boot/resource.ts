@@ -7,7 +7,8 @@ import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js"
 import type { ApplyRequest, Context, PlanRequest, PlanResponse, Resource } from "../../terraform/framework/resource.js";
 import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
 import { accessFrom, isWholeAccess } from "../shared/access.js";
-import { type ClusterRunState, clusterRunState } from "../shared/session.js";
+import type { ClusterRunState } from "../shared/run-state.js";
+import { clusterRunState } from "../shared/session.js";
 import { diskIn, lostDisk, withDisk } from "./etcd-disk.js";
 import { readFactsInto, storedFacts } from "./facts.js";
 import { keyringProblems } from "./keyring.js";
@@ -43,7 +44,7 @@ function mayRestoreAgain({ prior, proposed, private: held }: PlanRequest, { plan
   return isRestoredAgain(prior, proposed, planned, storedFacts(held, proposed));
 }
 
-const marksOf = (prior: ObjectValue | null, context: Context): ClusterRunState => clusterRunState(context, accessFrom(prior ?? {}));
+const runOf = (prior: ObjectValue | null, context: Context): ClusterRunState => clusterRunState(context, accessFrom(prior ?? {}));
 
 export const honestBoot: Resource = {
   name: "honest_boot",
@@ -55,8 +56,8 @@ export const honestBoot: Resource = {
 
   async plan(request, context) {
     const response = planBoot(request, context.clock.now());
-    if (mayBootstrapAgain(request, response)) marksOf(request.prior, context).wouldBootstrap.add(specOf(request.prior ?? {}).name);
-    if (mayRestoreAgain(request, response)) marksOf(request.prior, context).restoredAgain.add(specOf(request.prior ?? {}).name);
+    if (mayBootstrapAgain(request, response)) runOf(request.prior, context).reportPossibleBootstrap(specOf(request.prior ?? {}).name);
+    if (mayRestoreAgain(request, response)) runOf(request.prior, context).reportRepeatedRestore(specOf(request.prior ?? {}).name);
     return response;
   },
 

@@ -109,19 +109,61 @@ export interface WorkOptions {
   readonly timeoutMs: number;
 }
 
+/** The objects of one apply, and where they are recorded. */
+interface Apply {
+  /** The objects at its start. */
+  readonly stored: StoredInventory;
+  /** They come from the checkpoint of an apply whose result Terraform did not save. */
+  readonly recovered: boolean;
+  readonly folder: string;
+  readonly account: Account;
+  readonly checkpoint: ReturnType<typeof checkpointWriter>;
+  /** Writes each change to the checkpoint. */
+  readonly writer: InventoryWriter;
+  /** Objects that are no longer wanted, but that node groups still use. */
+  readonly retained: ReturnType<typeof deferredDeletes>;
+  readonly toStored: (objects: Inventory) => StoredInventory;
+}
+
+interface Applied extends Reconciled {
+  /** The inventory before each phase. Only these still know the type of an object that the apply deleted. */
+  readonly earlier: readonly Inventory[];
+}
+
+/**
+ * 1. Start from the state's objects, or from the checkpoint of an interrupted apply.
+ * 2. Reconcile them: in one phase, or in two if the control plane moves.
+ * 3. Compute the resource's attributes from what was done, also after a failure, so that no object is lost.
+ * 4. Report what failed, waits or differed from the plan.
+ */
 export async function applyWork(wanted: Desired, options: WorkOptions): Promise<Work> {
-  const { context, prior, planned, timeoutMs, makers, key } = options;
-  const folder = checkpointFolderOf(wanted.spec, key);
+  const apply = await beginApply(wanted, options);
+  const applied = await reconcilePhases(wanted, apply, options);
+  const outcome = await outcomeOf(wanted, apply, applied, options);
+  if (options.prior === null) whenTerraformIsDone(options.context.signal, () => markAnswered(apply.folder));
+  return { writer: apply.writer, outcome, failed: hasFailed(applied), diagnostics: diagnosticsOf(wanted, apply, applied, options) };
+}
+
+const hasFailed = ({ diagnostics }: Reconciled): boolean => diagnostics.some(({ severity }) => severity === "error");
+
+async function beginApply({ spec, resources }: Desired, { context, prior, makers, key }: WorkOptions): Promise<Apply> {
+  const folder = checkpointFolderOf(spec, key);
   const found = currentInventory(prior, folder);
-  const lost = found.lost && (prior !== null || (await anyObjectExists(found.stored, wanted.spec, context, makers)));
-  const stored = found.lost && !lost ? empty : found.stored;
+  const recovered = found.lost && (prior !== null || (await anyObjectExists(found.stored, spec, context, makers)));
+  const stored = found.lost && !recovered ? empty : found.stored;
   const serial = storedInventoryOf(prior).serial + 1;
   const lineage = stored.lineage ?? randomUUID();
   const account = new Account(stored.account);
-  const now = (objects: Inventory): StoredInventory => ({ serial, lineage, account: account.name, objects });
-  const checkpoint = checkpointWriter(folder, context.signal, now);
+  const toStored = (objects: Inventory): StoredInventory => ({ serial, lineage, account: account.name, objects });
+  const checkpoint = checkpointWriter(folder, context.signal, toStored);
   const writer = new InventoryWriter(stored.objects, checkpoint.keep);
-  const retained = deferredDeletes(wanted.resources, stored.objects, givenToGroups(prior));
+  const retained = deferredDeletes(resources, stored.objects, givenToGroups(prior));
+  return { stored, recovered, folder, account, checkpoint, writer, retained, toStored };
+}
+
+/** Also records the steps as events in the cluster. */
+async function reconcilePhases(wanted: Desired, apply: Apply, { context, makers, timeoutMs }: WorkOptions): Promise<Applied> {
+  const { stored, account, checkpoint, writer, retained } = apply;
   const log = (message: string): void => context.log("info", message, { cluster: wanted.spec.name });
   const events = eventWriter(() => apiOf(writer, context), log, context.clock);
   const run = ({ resources }: Pick<Desired, "resources">, signal: AbortSignal): Promise<Reconciled> =>
@@ -138,41 +180,45 @@ export async function applyWork(wanted: Desired, options: WorkOptions): Promise<
       onStep: (step) => events.add(eventOf(step, wanted.members, writer, context.clock.now())),
     }).catch((cause: unknown) => crashResult(cause, context));
   const first = firstPhase(wanted, stored.objects);
-  // Only these still know the type of an object that the apply deletes.
   const earlier = [stored.objects];
   const result = await withTimeLimit(timeoutMs, checkpoint.signal, async (signal) => {
     const moved = first && (await run(first, signal));
-    if (moved?.diagnostics.some((d) => d.severity === "error")) return moved;
+    if (moved && hasFailed(moved)) return moved;
     if (moved) earlier.push(writer.inventory());
     const last = await run(wanted, signal);
     return moved ? { ...last, did: new Map([...moved.did, ...last.did]) } : last;
   });
-  const reconciled = { ...result, diagnostics: [...result.diagnostics, ...checkpoint.diagnostics()] };
-  for (const event of waitingEvents(reconciled.pending, reconciled.reasons, wanted.members, context.clock.now())) events.add(event);
+  const diagnostics = [...result.diagnostics, ...checkpoint.diagnostics()];
+  for (const event of waitingEvents(result.pending, result.reasons, wanted.members, context.clock.now())) events.add(event);
   await events.end();
-  const failed = reconciled.diagnostics.some((d) => d.severity === "error");
-  const { pending, did } = reconciled;
-  const blocks = isUnknown(planned.blocks) ? doneBlocks([writer.inventory(), ...earlier], writer.names(), did) : (planned.blocks ?? null);
-  const outcome: ObjectValue = {
-    blocks,
+  return { ...result, diagnostics, earlier };
+}
+
+async function outcomeOf(wanted: Desired, { writer, toStored }: Apply, applied: Applied, options: WorkOptions): Promise<ObjectValue> {
+  const { context, prior, planned } = options;
+  const { pending, did, earlier } = applied;
+  return {
+    blocks: isUnknown(planned.blocks) ? doneBlocks([writer.inventory(), ...earlier], writer.names(), did) : (planned.blocks ?? null),
     steps: isUnknown(planned.steps) ? doneSteps(wanted, writer, did) : (planned.steps ?? null),
     pending,
-    status: failed ? "FAILED" : pending.length > 0 ? "PENDING" : "ACTIVE",
+    status: hasFailed(applied) ? "FAILED" : pending.length > 0 ? "PENDING" : "ACTIVE",
     versions: await versionsOf(writer, prior?.versions ?? null, roundContext({ ...context, signal: AbortSignal.timeout(10_000) })),
-    inventory: inventoryText(now(writer.inventory())),
+    inventory: inventoryText(toStored(writer.inventory())),
   };
-  if (prior === null) whenTerraformIsDone(context.signal, () => markAnswered(folder));
-  const waits = pending.length > 0 && !failed ? [pendingWarning(wanted.spec.name, reconciled)] : [];
-  const other = failed || lost || pending.length > 0 ? [] : differences(planned.blocks ?? null, did);
-  const taken = lost ? [recoveredWarning(wanted.spec.name, Object.keys(stored.objects).length)] : [];
-  const diagnostics = [
-    ...taken,
-    ...reconciled.diagnostics,
-    ...waits,
-    ...deferredDeletesWarning(wanted.spec.name, retained),
-    ...(other.length > 0 ? [differsFromPlanWarning(other)] : []),
+}
+
+function diagnosticsOf({ spec }: Desired, apply: Apply, applied: Applied, { planned }: WorkOptions): readonly Diagnostic[] {
+  const { stored, recovered, retained } = apply;
+  const failed = hasFailed(applied);
+  const waits = applied.pending.length > 0;
+  const unplanned = failed || recovered || waits ? [] : differences(planned.blocks ?? null, applied.did);
+  return [
+    ...(recovered ? [recoveredWarning(spec.name, Object.keys(stored.objects).length)] : []),
+    ...applied.diagnostics,
+    ...(waits && !failed ? [pendingWarning(spec.name, applied)] : []),
+    ...deferredDeletesWarning(spec.name, retained),
+    ...(unplanned.length > 0 ? [differsFromPlanWarning(unplanned)] : []),
   ];
-  return { writer, outcome, failed, diagnostics };
 }
 
 /** Converts an exception to a diagnostic, so that the objects created so far still reach the state. */

@@ -100,8 +100,8 @@ async function letGo({ prior, private: marks }: DeleteRequest, context: Context)
   const lease = facts.ok ? migrationOf(facts.value.lease?.holder) : null;
   const unfinished = facts.ok ? lease?.finished === false : prior.state !== "done";
   // An adopted cluster is not this configuration's to destroy, and would lose its quorum with the hosted members.
-  const destroyed = (shared.tornDown || (facts.ok && facts.value.tornDown)) && migration.from.kind !== "adopted";
-  if (unfinished && !destroyed && !shared.restoring && !isLost(cluster)) {
+  const destroyed = (shared.isTornDown || (facts.ok && facts.value.tornDown)) && migration.from.kind !== "adopted";
+  if (unfinished && !destroyed && !shared.isRestoring && !isLost(cluster)) {
     const target = describeTarget(lease ?? { shard: text(sideOf(prior, "to").shard) });
     const detail = `Its control plane is migrating to ${target}, and both places may hold etcd's votes. Nothing was deleted. ${finishOrReverse} To delete it all the same, set ${lostVariable}=${cluster} for one run.`;
     return { state: prior, diagnostics: [error("move-unfinished", `Cluster ${cluster} is still migrating`, detail)] };

@@ -36,13 +36,13 @@ async function create(planned: ObjectValue, context: Context): Promise<StateResp
 
   // A cluster that is restored was ready before, so an unreachable API does not mean that it is bootstrapping.
   const shared = clusterRunState(context, node.access);
-  if (node.etcdNumber > 0) shared.complete = true;
-  if (shared.restoring && !(await isRestored(client, node))) {
+  if (node.etcdNumber > 0) shared.markReady();
+  if (shared.isRestoring && !(await isRestored(client, node))) {
     // As during bootstrap, all control plane nodes must exist before any is Ready. honest_barrier waits for them.
     deferToBarrier(shared, node, gen);
     return { state, private: { complete: true } };
   }
-  const ready = await isClusterReady(client, node.cluster, { ...options, mustAnswer: shared.complete });
+  const ready = await isClusterReady(client, node.cluster, { ...options, mustAnswer: shared.wasReady });
   if (ready.ok && !ready.value) {
     // Bootstrap. Waiting here would hold one of Terraform's parallel slots, which the machines that form the cluster still need.
     // honest_barrier waits for all nodes instead.
@@ -72,7 +72,7 @@ async function rejoin(prior: ObjectValue | null, state: ObjectValue, context: Co
   const options = operationOptions(context, timeoutMs(state, "update", "20m"), { node: node.nodeName });
   const shared = clusterRunState(context, node.access);
   const unborn = prior?.membership === "unborn";
-  const ready = await isClusterReady(client, node.cluster, { ...options, mustAnswer: shared.complete || !unborn });
+  const ready = await isClusterReady(client, node.cluster, { ...options, mustAnswer: shared.wasReady || !unborn });
   if (ready.ok && !ready.value) {
     if (unborn) deferToBarrier(shared, node, gen);
     return { state };
@@ -88,7 +88,7 @@ const touchesNode = (prior: ObjectValue, planned: ObjectValue): boolean =>
   );
 
 function joinNode(client: KubeClient, node: NodeInput, gen: string, options: OperationOptions, context: Context): Promise<Outcome<void>> {
-  clusterRunState(context, node.access).complete = true;
+  clusterRunState(context, node.access).markReady();
   return join(client, node, gen, options);
 }
 

@@ -9,23 +9,23 @@ import { nodeInput } from "./schema.js";
 export async function readNode({ state, private: seen }: ReadRequest, context: Context): Promise<StateResponse> {
   const node = nodeInput(state);
   const facts = await clusterFacts(context, node.access);
-  const marks = clusterRunState(context, node.access);
+  const run = clusterRunState(context, node.access);
   // An earlier apply ended before the cluster was ready, or there has been no refresh since.
   const pending = seen.complete !== true;
   if (!facts.ok) {
-    if (pending) deferToBarrier(marks, node, text(state.gen) ?? "");
+    if (pending) deferToBarrier(run, node, text(state.gen) ?? "");
     return { state, private: seen, diagnostics: [unreachableWarning(node.cluster, node.access.endpoint, facts.failure)] };
   }
   const { complete, tornDown, nodes, lease } = facts.value;
   // Before the cluster is ready, a late node cannot be told from a lost one. During teardown, all nodes are deleted anyway.
   if (!complete || tornDown) {
     if (tornDown || !pending) return { state, private: seen };
-    deferToBarrier(marks, node, text(state.gen) ?? "");
+    deferToBarrier(run, node, text(state.gen) ?? "");
     // "unborn" makes Terraform plan an update. The apply runs in another process, and this is the only way to pass it the node's labels.
     // No update is planned while the API is unreachable: that may be an outage of a cluster that became ready long ago.
     return { state: { ...state, membership: "unborn" }, private: seen };
   }
-  marks.complete = true;
+  run.markReady();
 
   const object = nodes[node.nodeName];
   const stored = { ...seen, complete: true };

@@ -61,7 +61,7 @@ export const honestNode: Resource = {
     const { prior, proposed, private: seen } = request;
     // A replacement is planned a second time, without a prior state.
     if (prior === null && proposed !== null && seen.complete !== true && isWholeAccess(proposed.access))
-      clusterRunState(context, accessFrom(proposed)).mayDeferJoin = true;
+      clusterRunState(context, accessFrom(proposed)).expectDeferredJoin();
     return planNode(request, isMachineGone(context, text(request.prior?.vm_id) ?? ""));
   },
   create: createNode,

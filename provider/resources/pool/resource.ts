@@ -65,12 +65,12 @@ async function write({ prior, planned, private: held }: ApplyRequest, context: C
   const options = optionsFor(state, prior === null ? "create" : "update", context);
   const soon = { ...options, deadline: Math.min(options.deadline, context.clock.now() + 10 * 60_000) };
   const shared = clusterRunState(context, accessFrom(state));
-  const mustAnswer = !shared.restoring && (shared.complete || (prior !== null && (held as PoolPrivate).deferred !== true));
+  const mustAnswer = !shared.isRestoring && (shared.wasReady || (prior !== null && (held as PoolPrivate).deferred !== true));
   const ready = await isClusterReady(client, cluster, { ...soon, mustAnswer });
   if (ready.ok && !ready.value) {
     // The API may need honest_barrier to deliver its boot stage, so waiting here could take forever.
     await allow(document);
-    shared.pendingPools.set(group, publish);
+    shared.deferPool(group, publish);
     return { state: { ...state, ...observedOf(undefined) }, private: { digest, deferred: true } satisfies PoolPrivate };
   }
   const published = ready.ok ? await publish(soon) : ready;
@@ -99,7 +99,7 @@ const stillRollingWarning = (pool: ObjectValue): Diagnostic =>
 async function remove({ prior, private: held }: DeleteRequest, context: Context, cloudOf: CloudOf): Promise<StateResponse> {
   const { pool: group, name } = specOf(prior);
   const shared = clusterRunState(context, accessFrom(prior));
-  shared.pendingPools.delete(group);
+  shared.forgetPool(group);
   const { machines, allow } = cloudOf(cloudAccessOf(prior), group, context);
   // After a failed bootstrap there is no API to wait for. The state alone cannot tell that from an outage right after the first apply.
   const wasNeverUsed = async (): Promise<boolean> => {
@@ -113,7 +113,7 @@ async function remove({ prior, private: held }: DeleteRequest, context: Context,
     cloud: machines,
     group,
     drainTimeoutMs: drainTimeoutSecOf(prior) * 1000,
-    withoutApi: shared.tornDown || isLost(name) || (await wasNeverUsed()),
+    withoutApi: shared.isTornDown || isLost(name) || (await wasNeverUsed()),
   });
   if (!result.removed) return { state: prior, diagnostics: [removalError(prior, result)] };
   await allow(null);

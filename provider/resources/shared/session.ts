@@ -1,13 +1,13 @@
-// What the resources in one provider process share about a cluster: a client, one reading of its state, and flags.
+// What the resources in one provider process share about a cluster: a client, one reading of its state, and the state of the run.
 import { createHash } from "node:crypto";
 import type { Access } from "../../clients/kube/access.js";
 import { connect, type KubeClient } from "../../clients/kube/client.js";
 import type { Outcome } from "../../clients/kube/outcome.js";
 import { readFacts } from "../../cluster/lifecycle/facts/read.js";
-import type { RunState } from "../../cluster/lifecycle/membership/member.js";
 import type { OperationOptions } from "../../cluster/lifecycle/membership/operation.js";
 import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
 import type { Context } from "../../terraform/framework/resource.js";
+import { ClusterRunState } from "./run-state.js";
 
 export const accessKey = ({ endpoint, ca_bundle, client_ca_cert, server_name }: Access): string =>
   createHash("sha256")
@@ -37,25 +37,5 @@ export const operationOptions = ({ clock, signal, log }: Context, timeoutMs: num
   log: (message) => log("info", message, fields),
 });
 
-export interface ClusterRunState extends RunState {
-  /** This plan creates a membership without knowing that the cluster was ready. In an outage, its Create leaves the wait to honest_barrier. */
-  mayDeferJoin: boolean;
-  /** Existing control plane nodes whose new boot document in this plan would allow them to bootstrap a cluster. */
-  readonly wouldBootstrap: Set<string>;
-  /** Control plane nodes with a new, empty disk whose boot document names the snapshot of a restore that they have already run. */
-  readonly restoredAgain: Set<string>;
-  /** Machine pools that were created before the cluster was ready, by node group. honest_barrier writes them. */
-  readonly pendingPools: Map<string, (options: OperationOptions) => Promise<Outcome<void>>>;
-}
 export const clusterRunState = (context: Context, access: Access): ClusterRunState =>
-  context.once<ClusterRunState>(`cluster/marks/${accessKey(access)}`, () => ({
-    tornDown: false,
-    complete: false,
-    restoring: false,
-    mayDeferJoin: false,
-    pendingNodes: new Map(),
-    goingDown: new Set(),
-    wouldBootstrap: new Set(),
-    restoredAgain: new Set(),
-    pendingPools: new Map(),
-  }));
+  context.once(`cluster/run/${accessKey(access)}`, () => new ClusterRunState());

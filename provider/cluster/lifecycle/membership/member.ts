@@ -30,16 +30,3 @@ export interface PendingNode {
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly string[];
 }
-
-/** Mutable state of one cluster, shared by the concurrent operations of one run. */
-export interface RunState {
-  /** This run has started to tear the cluster down. */
-  tornDown: boolean;
-  /** The cluster is known to have been ready, so an unreachable API means an outage, not a bootstrap in progress. */
-  complete: boolean;
-  /** This run restores the control plane from a snapshot. */
-  restoring: boolean;
-  readonly pendingNodes: Map<string, PendingNode>;
-  /** Workers that passed their preflight checks. Concurrent removals must not count each other as available. */
-  readonly goingDown: Set<string>;
-}

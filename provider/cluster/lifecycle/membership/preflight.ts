@@ -33,7 +33,7 @@ export async function awaitPreflight(removal: Removal): Promise<Outcome<Passed>>
       if (!snapshot.ok && !isOutage(removal, snapshot.failure, lasted)) return snapshot;
       const facts = snapshot.ok ? factsOf(snapshot.value) : unreachableFacts(snapshot.failure);
       // The replacement's Create must not take a later outage for a bootstrap.
-      if (facts.complete && !facts.tornDown && plan.how === "replace") removal.shared.complete = true;
+      if (facts.complete && !facts.tornDown && plan.how === "replace") removal.shared.markReady();
       const verdict = runChecks(removal, facts);
       switch (verdict.verdict) {
         case "skip":
@@ -54,7 +54,7 @@ export async function awaitPreflight(removal: Removal): Promise<Outcome<Passed>>
           if (!snapshot.ok) return ok(done<Outcome<Passed>>(ok(plan.machineGone ? "nothing to do" : "unseen")));
           if (!verdict.drain) return ok(done<Outcome<Passed>>(ok(hasMovedOut(removal, facts) ? "moved" : "gone")));
           if (node.role === "worker") {
-            removal.shared.goingDown.add(node.nodeName);
+            removal.shared.markGoingDown(node.nodeName);
             return ok(done<Outcome<Passed>>(ok("drain")));
           }
           const acquired = await takeLease(client, node.nodeName, { signal, over: abandonedBy(facts) });
@@ -80,7 +80,7 @@ export async function awaitPreflight(removal: Removal): Promise<Outcome<Passed>>
  */
 function isOutage({ shared }: Removal, failure: Failure, lasted: boolean): boolean {
   if (failure.kind === "unreachable") return true;
-  return isTransient(failure) && (lasted || shared.restoring || shared.tornDown);
+  return isTransient(failure) && (lasted || shared.isRestoring || shared.isTornDown);
 }
 
 /** Without a Ready worker its pods have nowhere to go, and their disruption budgets would block the drain. */
@@ -97,8 +97,8 @@ function runChecks(removal: Removal, facts: Facts): PreflightVerdict {
       how: plan.how,
       gen,
       facts,
-      tornDown: shared.tornDown,
-      everComplete: shared.complete,
+      tornDown: shared.isTornDown,
+      everComplete: shared.wasReady,
       markless: plan.markless,
       lost,
       minReady: plan.minReady ?? null,
@@ -114,13 +114,13 @@ function runChecks(removal: Removal, facts: Facts): PreflightVerdict {
     members: plan.how === "leave" ? [] : node.members,
     planned: plan.members,
     facts,
-    tornDown: shared.tornDown,
-    everComplete: shared.complete,
+    tornDown: shared.isTornDown,
+    everComplete: shared.wasReady,
     markless: plan.markless,
     machineGone: plan.machineGone,
     lost,
     // A restore includes all control plane nodes, even a tainted one, which Terraform plans without private state.
-    restoring: shared.restoring,
+    restoring: shared.isRestoring,
   });
 }
 

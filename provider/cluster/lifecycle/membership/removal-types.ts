@@ -1,8 +1,9 @@
 // Inputs and results of a node's removal.
 import type { KubeClient } from "../../../clients/kube/client.js";
 import type { Failure } from "../../../clients/kube/outcome.js";
-import type { Member, RunState } from "./member.js";
+import type { Member } from "./member.js";
 import type { OperationOptions } from "./operation.js";
+import type { RunState } from "./run-state.js";
 
 /** What was known when the removal was planned. */
 export interface RemovalPlan {

@@ -26,10 +26,10 @@ export async function removeNode(client: KubeClient, node: Member, options: Remo
   const { plan, shared, clock } = options;
   // An apply after the loss of all etcd disks fails with the advice to restore, and leaves the memberships tainted.
   const restoring = plan.restoring === true || (plan.number ?? 0) > node.etcdNumber;
-  if (plan.complete || restoring) shared.complete = true;
-  if (restoring) shared.restoring = true;
+  if (plan.complete || restoring) shared.markReady();
+  if (restoring) shared.markRestoring();
   // Labels that this run's refresh has queued belong to the membership that is being removed.
-  shared.pendingNodes.delete(node.nodeName);
+  shared.forgetJoin(node.nodeName);
   // The machine stays. Only the membership is registered again.
   if (plan.how === "replace" && plan.plannedVmId === node.vmId) return removed();
   return attempt({ ...options, client, node, checksUntil: clock.now() + checksMs });
@@ -133,7 +133,7 @@ async function deleteNodeObject({ client, node, signal }: Removal): Promise<Outc
 
 /** Returns the node to service after a failed removal. Uses its own signal, because Ctrl-C has already aborted the caller's. */
 async function rollBack({ client, node, shared }: Removal): Promise<Outcome<unknown>> {
-  shared.goingDown.delete(node.nodeName);
+  shared.clearGoingDown(node.nodeName);
   const signal = AbortSignal.timeout(10_000);
   const back = await client.patch(
     nodeKey(node.nodeName),

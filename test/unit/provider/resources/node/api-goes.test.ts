@@ -31,7 +31,7 @@ async function destroy(role: string, marks: object, fault: Fault, tornDown = fal
   const client = { ...verbs, now: clock.now } as unknown as KubeClient;
   const context = testContext({ clock });
   const once = <T>(key: string, make: () => T): T => (key.startsWith("cluster/client/") ? (client as T) : context.once(key, make));
-  clusterRunState(context, access).tornDown = tornDown;
+  if (tornDown) clusterRunState(context, access).markTornDown();
   const prior = {
     cluster: "demo",
     name: "a",
