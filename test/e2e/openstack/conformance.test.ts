@@ -1,7 +1,9 @@
 // Kubernetes' conformance tests on the example's cluster. It has one control plane node, because three would leave the tests no CPU.
+import { once } from "node:events";
 import { writeFileSync } from "node:fs";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import type { Io } from "../../../provider/cli/command.js";
 import { cacheRoot } from "../../../provider/clients/mirror/cache.js";
 import { layoutOf } from "../../conformance/layout.js";
@@ -15,10 +17,29 @@ import { destruction, openStage } from "./stage.js";
 
 const stage = openStage("constructs");
 
+/**
+ * The tests override the kubeconfig's server, which makes client-go drop tls-server-name. The certificate lacks the floating IP and has
+ * 127.0.0.1, so they reach the one through the other.
+ */
+async function throughLoopback(endpoint: string): Promise<string> {
+  const { hostname, port } = new URL(endpoint);
+  const relay = createServer({ noDelay: true }, (client) => {
+    const server = connect({ host: hostname, port: Number(port), noDelay: true });
+    client.on("error", () => server.destroy());
+    server.on("error", () => client.destroy());
+    client.pipe(server).pipe(client);
+  });
+  await once(relay.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void relay.close());
+  return `https://127.0.0.1:${(relay.address() as AddressInfo).port}`;
+}
+
 async function open(): Promise<Target> {
   const { cloud, project } = stage;
   const kubeconfig = join(project.folder, "kubeconfig-embedded");
-  writeFileSync(kubeconfig, (await must(project.cli("kubeconfig", "--embed", "--ttl", "24h"))).stdout, { mode: 0o600 });
+  const embedded = (await must(project.cli("kubeconfig", "--embed", "--ttl", "24h"))).stdout;
+  const [endpoint = ""] = /https:\/\/[\d.]+:\d+/.exec(embedded) ?? [];
+  writeFileSync(kubeconfig, embedded.replace(endpoint, await throughLoopback(endpoint)), { mode: 0o600 });
   const nodes = await Promise.all((await cloud.servers()).map(async ({ name }) => ({ name, enter: await cloud.enter(name) })));
   return { kubeconfig, kubectl: join(await kubectlFolder(), "kubectl"), nodes, gateway };
 }
