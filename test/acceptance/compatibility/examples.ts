@@ -6,6 +6,7 @@ import ts from "typescript";
 import type { MachineSpec } from "../../../constructs/blueprint/machine-spec.js";
 import { expandRoster, type Roster } from "../../../constructs/blueprint/roster.js";
 import type { ClusterProps, NodeGroupProps } from "../../../constructs/index.js";
+import { publicClouds } from "../../support/fixtures/clouds.js";
 import { type Facts, load } from "./checkout.js";
 
 export interface ExampleInput {
@@ -20,13 +21,6 @@ const variables = {
   HONEST_ENDPOINT: "https://api.example.com:6443",
   HONEST_NAMESPACE: "prod",
   HONEST_EXTERNAL_GATEWAY: "192.0.2.1",
-};
-const images: Readonly<Record<string, string>> = {
-  aws: "ami-0123456789abcdef0",
-  k2: "cmi-0123ABCD",
-  hetzner: "12345",
-  kubevirt: "debian-12",
-  openstack: "0a1b2c3d-0000-4000-8000-0123456789ab",
 };
 
 /** Runs an example with constructs that only record their arguments. Of several clusters, the first counts. */
@@ -47,7 +41,7 @@ function inputOf(name: string, program: string): ExampleInput {
   runInNewContext(outputText, {
     exports: {},
     require: () => new Proxy({}, { get: () => Recorder }),
-    process: { env: { ...variables, HONEST_IMAGE: images[name] } },
+    process: { env: { ...variables, HONEST_IMAGE: publicClouds.find(({ page }) => page === name)?.exampleImage } },
   });
   if (!input) throw new Error(`the example ${name} creates no cluster`);
   return input;

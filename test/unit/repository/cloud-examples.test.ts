@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { publicClouds } from "../../support/fixtures/clouds.js";
 import { root } from "./sources.js";
 
 const read = (...path: readonly string[]): string => readFileSync(join(root, "examples", ...path), "utf8");
@@ -10,7 +11,7 @@ const examples = readdirSync(join(root, "examples")).filter((name) => readdirSyn
 const ofClouds = examples.filter((name) => read(name, "main.ts").includes('variable("HONEST_IMAGE")'));
 
 it("are there for every cloud that has an account", () => {
-  expect(ofClouds.sort()).toEqual(["aws", "hetzner", "k2", "kubevirt", "openstack"]);
+  expect(ofClouds.sort()).toEqual(publicClouds.map(({ page }) => page).sort());
 });
 
 describe.each(ofClouds)("examples/%s", (name) => {

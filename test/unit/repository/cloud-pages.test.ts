@@ -5,19 +5,17 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { firewallTable } from "../../support/checks/firewall-table.js";
 import { clouds, clusterOn } from "../../support/fixtures/cloud-specs.js";
+import { publicClouds } from "../../support/fixtures/clouds.js";
 import { root } from "./sources.js";
 
 const read = (name: string): string => readFileSync(join(root, "docs/clouds", `${name}.md`), "utf8");
 const headings = (text: string): readonly string[] => [...text.matchAll(/^## (.+)$/gm)].map(([, heading = ""]) => heading);
 
-/** Pages by cloud; the local one's is the architecture itself, the preview is none. */
-const pages = { openstack: "openstack", aws: "aws", k2: "k2", hcloud: "hetzner", kubevirt: "kubevirt" } as const;
-
 it("are there for every cloud that has an account", () => {
-  expect(clouds.filter((cloud) => cloud !== "local" && cloud !== "preview").sort()).toEqual(Object.keys(pages).sort());
+  expect(clouds.filter((cloud) => cloud !== "local" && cloud !== "preview").sort()).toEqual(publicClouds.map(({ cloud }) => cloud).sort());
 });
 
-describe.each(Object.entries(pages))("the page of %s", (cloud, page) => {
+describe.each(publicClouds)("the page of $cloud", ({ cloud, page }) => {
   it("has the headings of all, in their order", () => {
     expect(headings(read(page))).toEqual([
       "Network",

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { pages, withoutCode } from "./markdown.js";
 
 const standardTerms: readonly (readonly [RegExp, string])[] = [
-  [/\b(births?|born|founders?)\b/gi, "bootstrap"],
+  [/\b(births?|born|initialMembers?)\b/gi, "bootstrap"],
   [/\bcrank(s|ed|ing)?\b/gi, "reconcile loop"],
   [/\bmend(s|ed|ing)?\b/gi, "repair or fix"],
   [/\b(the stock(?=[.,;:])|ledgers?\b)/gi, "inventory"],

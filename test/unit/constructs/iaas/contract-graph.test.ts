@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { unhonoured } from "../../../../constructs/iaas/capabilities.js";
 import { refsIn } from "../../../../constructs/iaas/resource.js";
 import { cases, clouds, clusterOn, type Skips, theirs, type Want } from "../../../support/fixtures/cloud-specs.js";
+import { cloudFixtures } from "../../../support/fixtures/clouds.js";
 
 describe.each(cases)("the graph of a cluster on $title", ({ cloud, want }) => {
   const { resources, blueprint } = clusterOn(cloud, want);
@@ -65,8 +66,7 @@ describe.each(cases)("the graph of a cluster on $title", ({ cloud, want }) => {
       .map(({ name }) => name);
     const early = resources.filter(({ lifecycle }) => lifecycle?.createBeforeDestroy).map(({ name }) => name);
     for (const name of early) for (const member of members) expect(all(name).has(member), `${name} → ${member}`).toBe(false);
-    // a cloud whose balancer lists them in its own arguments has none
-    expect(members.length > 0).toBe(!["local", "preview", "kubevirt"].includes(cloud));
+    expect(members.length > 0).toBe(cloudFixtures[cloud].balancerMembers);
   });
 
   it("builds the load balancer from fixed addresses: neither it nor the network depends on a machine", () => {

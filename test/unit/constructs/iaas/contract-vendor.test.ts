@@ -1,26 +1,15 @@
 // Arguments against the vendors' own schemas (test/support/schemas, names and types only), user-data against their limits.
 import { describe, expect, it } from "vitest";
-import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { encodeUserData } from "../../../../provider/cluster/lifecycle/boot/encode.js";
 import { deliveredStage, renderUserData } from "../../../../provider/cluster/lifecycle/boot/user-data.js";
 import { sampleLate } from "../../../../provider/resources/boot/sample.js";
 import { argumentProblems, cloudSchema, type CloudName as Vendor } from "../../../support/fixtures/cloud-schema.js";
 import { clouds, clusterOn, publicControlPlanes, type Skips } from "../../../support/fixtures/cloud-specs.js";
+import { cloudFixtures } from "../../../support/fixtures/clouds.js";
 
 const noSchema: Skips = {
   local: "its resources are the kit's own, whose schema is tested with the provider",
   preview: "null_resource has one argument",
-};
-
-/** As the vendors document it: bytes, and of what. docs/clouds has the sources. */
-const userData: Readonly<Record<CloudName, { readonly encoding: string; readonly most: number; readonly argument: string | null }>> = {
-  local: { encoding: "gzip_base64", most: 16_384, argument: "user_data_base64" },
-  preview: { encoding: "gzip_base64", most: 16_384, argument: null },
-  aws: { encoding: "gzip_base64", most: 16_384, argument: "user_data_base64" },
-  k2: { encoding: "gzip_base64", most: 16_384, argument: "user_data_base64" },
-  openstack: { encoding: "gzip_base64", most: 49_151, argument: "user_data" },
-  hcloud: { encoding: "gzip_base64_text", most: 32_768, argument: "user_data" },
-  kubevirt: { encoding: "plain", most: 1_048_576, argument: "data.userdata" },
 };
 
 describe.each(clouds)("%s", (cloud) => {
@@ -56,7 +45,7 @@ describe.each(clouds)("%s", (cloud) => {
 
   it("packs user-data as the cloud takes it, and within what it takes for every role", () => {
     const { mapping, blueprint, byName } = clusterOn(cloud);
-    const { encoding, most, argument } = userData[cloud];
+    const { encoding, most, argument } = cloudFixtures[cloud].userData;
     const { userDataBytes, userDataEncoding } = mapping.limits;
     expect(userDataEncoding).toBe(encoding);
     expect(userDataBytes).toBeLessThanOrEqual(most);

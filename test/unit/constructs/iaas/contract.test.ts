@@ -1,33 +1,18 @@
 // The contract of a cloud, held by every mapping of the registry: blocks, names, machines, what is open, what is secret.
 // A new cloud is in all of it by its line in the registry and its line in test/support/fixtures/cloud-specs.ts.
 import { describe, expect, it } from "vitest";
-import type { BlockKind } from "../../../../constructs/blueprint/block.js";
 import { build } from "../../../../constructs/blueprint/build.js";
 import { unhonoured } from "../../../../constructs/iaas/capabilities.js";
 import { mapCluster } from "../../../../constructs/iaas/map.js";
 import { nameProblems } from "../../../../constructs/iaas/names.js";
 import { mappingOf } from "../../../../constructs/iaas/registry.js";
 import { type Arg, type Args, isRef, isText, refsIn, type VendorResource } from "../../../../constructs/iaas/resource.js";
-import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { clusterSchema, memberOf, type SchemaNode } from "../../../../constructs/spec/schema.js";
 import { specOf } from "../../../support/fixtures/blueprint.js";
 import { cases, clouds, clusterOn, inputOf } from "../../../support/fixtures/cloud-specs.js";
+import { cloudFixtures } from "../../../support/fixtures/clouds.js";
 
 const noMachines = "no cloud: its machines are null_resources and the kit's own resources too";
-
-/** Kinds of blocks that a cloud makes no resource of, with the reason. */
-const noResource: Readonly<Partial<Record<CloudName, Readonly<Partial<Record<BlockKind, string>>>>>> = {
-  local: {
-    subnet: "the Docker network is one",
-    firewall: "the Docker network is closed to everything outside",
-    address: "a container takes an address without reserving it",
-  },
-  hcloud: {
-    firewall: "rules are part of the one firewall, which sees the public side only; between machines the network is open",
-    address: "servers and the balancer take their private addresses by themselves",
-  },
-  kubevirt: { firewall: "rules are part of the security groups" },
-};
 
 /** Every reference of an argument, with its attribute. */
 function references(value: Arg): readonly { readonly resource: string; readonly attribute: string }[] {
@@ -57,7 +42,7 @@ describe.each(cases)("$title", ({ cloud, want }) => {
     const kinds = new Set(blueprint.blocks.map(({ kind }) => kind));
     for (const kind of kinds) {
       const made = blueprint.blocks.filter((block) => block.kind === kind).reduce((sum, { id }) => sum + own(id), 0);
-      const why = noResource[cloud]?.[kind];
+      const why = cloudFixtures[cloud].noResource?.[kind];
       expect(made > 0, `${kind}: ${why ?? "nothing is made, and nobody says why"}`).toBe(why === undefined);
     }
   });

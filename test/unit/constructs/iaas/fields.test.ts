@@ -8,6 +8,7 @@ import { parse } from "../../../../constructs/spec/parse.js";
 import type { Problem } from "../../../../constructs/spec/problem.js";
 import { clusterSchema, follow, isMap, memberOf, type SchemaNode } from "../../../../constructs/spec/schema.js";
 import { clouds, inputOf, theirs } from "../../../support/fixtures/cloud-specs.js";
+import { cloudFixtures } from "../../../support/fixtures/clouds.js";
 
 /** Fields that no cloud has a say in: they are about the cluster, its nodes and the kit. By their first parts. */
 const everywhere: readonly string[] = [
@@ -50,14 +51,10 @@ type Change = (cloud: CloudName) => object;
 interface Field {
   /** A configuration in which it says something that not every cloud has. */
   readonly say: Change;
-  readonly on: readonly CloudName[];
   /** The problem may stand at another field that goes with it. */
   readonly at?: string;
 }
-const all = { ...mappings };
 const one = "web";
-const allBut = (...without: readonly CloudName[]): readonly CloudName[] =>
-  (Object.keys(all) as CloudName[]).filter((cloud) => !without.includes(cloud));
 const network = (more: object): { readonly network: object } => ({ network: more });
 const group =
   (more: (cloud: CloudName) => object): Change =>
@@ -76,54 +73,46 @@ const otherType: Change = (cloud) => {
 const world = { endpoint_public_access: true, public_access_cidrs: ["0.0.0.0/0"] };
 
 const byCloud: Readonly<Record<string, Field>> = {
-  tags: { say: () => ({ tags: { team: "payments" } }), on: allBut("local") },
+  tags: { say: () => ({ tags: { team: "payments" } }) },
   "control_plane.disk_size": {
     say: (cloud) => ({ more: { control_plane: { ...(inputOf(cloud).control_plane as object), disk_size: 40 } } }),
-    on: allBut("local", "hcloud"),
   },
   "control_plane.extra_disks": {
     say: (cloud) => ({ more: { control_plane: { ...(inputOf(cloud).control_plane as object), extra_disks: { data: { size_gib: 16 } } } } }),
-    on: allBut("local", "hcloud"),
   },
   "control_plane.etcd_volume.type": {
     say: (cloud) => volume({ type: cloud === "aws" ? "gp3" : "io2" })(cloud),
-    on: allBut("local", "hcloud"),
   },
-  "control_plane.etcd_volume.iops": { say: volume({ type: "io2", iops: 3000 }), on: ["aws", "k2", "preview"] },
-  "node_groups.*.disk_size": { say: group(() => ({ disk_size: 40 })), on: allBut("local", "hcloud") },
-  "node_groups.*.capacity_type": { say: group(() => ({ capacity_type: "SPOT" })), on: ["aws", "preview"] },
-  "node_groups.*.gpu": { say: group(() => ({ gpu: {} })), on: allBut("hcloud") },
-  "node_groups.*.instance_types": { say: group(otherType), on: ["preview"] },
-  "node_groups.*.extra_disks": { say: group(() => ({ extra_disks: { data: { size_gib: 16 } } })), on: allBut("local", "hcloud") },
-  "vpc_config.subnets": { say: (cloud) => ({ network: { subnets: subnetsOf(cloud) } }), on: ["aws", "k2", "preview"] },
-  "vpc_config.network_id": { say: (cloud) => network({ network_id: theirs(cloud, "network") }), on: allBut() },
+  "control_plane.etcd_volume.iops": { say: volume({ type: "io2", iops: 3000 }) },
+  "node_groups.*.disk_size": { say: group(() => ({ disk_size: 40 })) },
+  "node_groups.*.capacity_type": { say: group(() => ({ capacity_type: "SPOT" })) },
+  "node_groups.*.gpu": { say: group(() => ({ gpu: {} })) },
+  "node_groups.*.instance_types": { say: group(otherType) },
+  "node_groups.*.extra_disks": { say: group(() => ({ extra_disks: { data: { size_gib: 16 } } })) },
+  "vpc_config.subnets": { say: (cloud) => ({ network: { subnets: subnetsOf(cloud) } }) },
+  "vpc_config.network_id": { say: (cloud) => network({ network_id: theirs(cloud, "network") }) },
   // a subnet of one zone stands in vpc_config.subnets
   "vpc_config.subnet_id": {
     say: (cloud) => network({ network_id: theirs(cloud, "network"), subnet_id: cloud === "hcloud" ? "4711-10.98.0.0/16" : "subnet" }),
-    on: allBut("local", "aws", "k2"),
     at: "vpc_config",
   },
-  "vpc_config.security_group_ids": { say: (cloud) => network({ security_group_ids: [theirs(cloud, "group")] }), on: allBut("local") },
+  "vpc_config.security_group_ids": { say: (cloud) => network({ security_group_ids: [theirs(cloud, "group")] }) },
   "vpc_config.firewall": {
     say: (cloud) => network({ firewall: "own", security_group_ids: [theirs(cloud, "group")] }),
-    on: allBut("local", "hcloud", "kubevirt"),
     at: "vpc_config",
   },
   "vpc_config.security_rules": {
     say: () => network({ security_rules: { ssh: { to: "all", protocol: "tcp", from_port: 22, cidr: "10.0.0.0/8", reason: "people" } } }),
-    on: allBut("local"),
   },
-  "vpc_config.egress": { say: () => network({ egress: "public" }), on: ["aws", "hcloud", "preview"] },
-  "vpc_config.endpoint_public_access": { say: () => network(world), on: allBut("local") },
-  "vpc_config.endpoint_private_access": { say: () => network({ endpoint_private_access: false }), on: allBut("hcloud", "k2", "kubevirt") },
+  "vpc_config.egress": { say: () => network({ egress: "public" }) },
+  "vpc_config.endpoint_public_access": { say: () => network(world) },
+  "vpc_config.endpoint_private_access": { say: () => network({ endpoint_private_access: false }) },
   "vpc_config.public_access_cidrs": {
     say: () => network({ endpoint_public_access: true, public_access_cidrs: ["203.0.113.0/24"] }),
-    on: allBut("local", "hcloud"),
     at: "vpc_config",
   },
   "vpc_config.endpoint_public_addresses": {
     say: () => network({ ...world, endpoint_public_addresses: ["address"] }),
-    on: allBut("local", "hcloud", "kubevirt"),
   },
 };
 
@@ -154,10 +143,10 @@ it("every field of the spec is in one of the tables", () => {
   expect([...everywhere, ...Object.keys(byCloud)].filter((field) => !fields.includes(field))).toEqual([]);
 });
 
-describe.each(Object.entries(byCloud))("%s", (field, { say, on, at = field }) => {
+describe.each(Object.entries(byCloud))("%s", (field, { say, at = field }) => {
   it.each(clouds)("on %s", (cloud) => {
     const problems = problemsOf(cloud, say(cloud));
-    if (on.includes(cloud)) return expect(problems).toEqual([]);
+    if (!cloudFixtures[cloud].refuses.includes(field)) return expect(problems).toEqual([]);
     const words = problems.map(({ path, message, fix = "" }) => ({ path: path.join("."), message, fix }));
     const [first] = words.filter(({ path }) => path.replace(/^node_groups\.web/, "node_groups.*").startsWith(at));
     expect(first, JSON.stringify(words)).toBeDefined();

@@ -7,6 +7,7 @@ import { clusterSchema } from "../../../../constructs/spec/schema.js";
 import type { StackJson } from "../../../support/checks/stack-graph.js";
 import { cloudSchema, type CloudName as Vendor } from "../../../support/fixtures/cloud-schema.js";
 import { clouds, clusterOn, inputOf, type Skips, type Want } from "../../../support/fixtures/cloud-specs.js";
+import { cloudFixtures } from "../../../support/fixtures/clouds.js";
 import { inCamelCase } from "../../../support/fixtures/ec2-cluster.js";
 
 function made(cloud: (typeof clouds)[number], want: Want) {
@@ -18,14 +19,6 @@ function made(cloud: (typeof clouds)[number], want: Want) {
 const noSchema: Skips = {
   local: "its resources are the kit's own and carry no tags",
   preview: "null_resource has one argument, in which the tags are",
-};
-
-const noRootDisk: Skips = {
-  local: "a container has no disk of its own",
-  preview: "null_resource has one argument",
-  openstack: "the root disk is the flavor's, or one of a list of disks that is let be once a machine stands",
-  hcloud: "the root disk comes with the machine type",
-  kubevirt: "the root disk is part of the VirtualMachine's manifest",
 };
 
 /** What a type calls its tags. */
@@ -67,7 +60,7 @@ describe.each(clouds)("on %s", (cloud) => {
       expect(() => machine.override(argument, "x"), argument).toThrow(/part of the machine revision, which honest_boot/);
   });
 
-  it.skipIf(noRootDisk[cloud] !== undefined)("the root disk of a machine is open, but for its size", () => {
+  it.skipIf(cloudFixtures[cloud].noRootDisk !== undefined)("the root disk of a machine is open, but for its size", () => {
     const { cluster, json } = made(cloud, want);
     const { machine } = cluster.controlPlane("a");
     machine.override("root_block_device.0.volume_type", "io2").override("root_block_device.0.iops", 4000);
@@ -116,8 +109,8 @@ describe.each(clouds)("on %s", (cloud) => {
     const { resources } = cloudSchema(cloud as Vendor);
     const tagged = clusterOn(cloud, { ...want, tags: { team: "platform" } }).vendors.filter(({ data }) => data !== true);
     const takes = tagged.filter(
-      // every Kubernetes object has labels
-      ({ type: of }) => cloud === "kubevirt" || tagArguments.some((argument) => resources[of]?.attributes[argument]?.optional),
+      ({ type: of }) =>
+        cloudFixtures[cloud].tagsEverywhere || tagArguments.some((argument) => resources[of]?.attributes[argument]?.optional),
     );
     expect(takes.length).toBeGreaterThan(10);
     for (const { name, type: of, args } of takes) expect(JSON.stringify(args), `${name} (${of})`).toContain("platform");

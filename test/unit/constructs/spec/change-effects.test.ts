@@ -1,10 +1,13 @@
 // No change destroys more than the schema's `x-change` says. Each sample runs on the first cloud that supports it;
 // test/acceptance/changes/clouds.long.test.ts runs it on all of them.
 import { expect, it } from "vitest";
+import { publicClouds } from "../../../support/fixtures/clouds.js";
 import { expectDocumentedEffect, fields, samplesOf, trialOf } from "../../../support/spec-changes/matrix.js";
 import { samplesOn } from "../../../support/spec-changes/samples.js";
 
-const clouds = ["hcloud", "openstack", "aws", "k2", "local", "kubevirt"] as const;
+/** These come first, because the samples were written for them. */
+const preferred = ["hcloud", "openstack", "aws", "k2", "local"] as const;
+const clouds = new Set([...preferred, ...publicClouds.map(({ cloud }) => cloud)]);
 
 it("has an x-change and a sample change (test/support/spec-changes/samples.ts) for every field", () => {
   expect([...fields].filter(([, node]) => !["in place", "roll", "replace"].includes(node["x-change"] ?? ""))).toEqual([]);
