@@ -53,7 +53,7 @@ const own: readonly Resource[] = [
 const inProcess: readonly Resource[] = [...own, guardedManaged(honestAddon)];
 
 export async function loadProvider(): Promise<Provider> {
-  const makers = createVendorFactory(inProcess);
+  const vendorFactory = createVendorFactory(inProcess);
   return {
     version,
     schema: {
@@ -74,7 +74,7 @@ export async function loadProvider(): Promise<Provider> {
         },
       },
     },
-    resources: [...[honestCluster(makers), honestNodeGroup(makers)].map(guardedManaged), ...inProcess],
+    resources: [...[honestCluster(vendorFactory), honestNodeGroup(vendorFactory)].map(guardedManaged), ...inProcess],
     dataSources: [honestSpec, honestAddonVersions, honestClusterVersions],
     validateEach: ignoredArguments,
     ephemeralResources: [guardedLowLevel(honestKubeconfig)],

@@ -47,7 +47,7 @@ export interface PluginOptions {
   readonly log: Log;
   /** When aborted, running operations finish and no new ones start. */
   readonly signal: AbortSignal;
-  readonly pace?: Partial<ExecutorTiming>;
+  readonly timing?: Partial<ExecutorTiming>;
 }
 
 /** The inventory stores private data as base64. Any other value means none. */

@@ -1,10 +1,10 @@
-// Machines that mend themselves: each part of a machine is stopped or frozen, etcd is filled to its quota, on a cluster of
+// Machines that repair themselves: each part of a machine is stopped or frozen, etcd is filled to its quota, on a cluster of
 // three control planes and a worker with a client at work. With self_heal false the same is only said.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { startWriter } from "../support/clusters/api-writer.js";
 import { controlPlaneCluster, etcdctl, journal, on } from "../support/clusters/control-plane-cluster.js";
 import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
-import { atOnce, breakages, fillEtcd, healthOf, mended, runs, turnsOf } from "../support/clusters/self-heal.js";
+import { atOnce, breakages, fillEtcd, healthOf, repaired, runs, turnsOf } from "../support/clusters/self-heal.js";
 import { writingDuringEach } from "../support/clusters/writing.js";
 
 const name = "e2e-heal";
@@ -40,15 +40,15 @@ writingDuringEach(cluster, async (_, task) => {
 describe("with self_heal", () => {
   it.each(["stopped", "hangs"] as const)("a component that %s on every node is repaired, one control plane node at a time", async (how) => {
     const [a, b, c] = everyone.map(cluster.machine) as [string, string, string];
-    const mending = [
+    const repairs = [
       [a, `kubelet ${how}`],
       [b, `containerd ${how}`],
       [c, `etcd ${how}`],
       [worker, how === "hangs" ? "containerd hangs" : "kubelet stopped"],
     ] as const;
     const begun = Date.now();
-    const took = await Promise.all(mending.map(([node, what]) => mended(cluster, node, what)));
-    mending.forEach(([node, what], n) => void console.log(`${what} on ${node}: ran again after ${((took[n] ?? 0) / 1000).toFixed(1)} s`));
+    const took = await Promise.all(repairs.map(([node, what]) => repaired(cluster, node, what)));
+    repairs.forEach(([node, what], n) => void console.log(`${what} on ${node}: ran again after ${((took[n] ?? 0) / 1000).toFixed(1)} s`));
     const turns = await turnsOf([a, b, c], begun);
     console.log(JSON.stringify(turns));
     expect(turns.length).toBeGreaterThan(1);
@@ -87,7 +87,7 @@ describe("with self_heal", () => {
     const begin = await cluster.project.kubectl(["annotate", "node", node, "honest-paas.dev/maintenance=new memory, Ann"]);
     expect(begin.code, begin.stderr).toBe(0);
     await on(node, "systemctl", "stop", "kubelet");
-    await eventually("said, and why nobody mends it", 90, async () => {
+    await eventually("said, and why nobody repairs it", 90, async () => {
       const report = await healthOf(cluster, node);
       return report?.problems.includes("kubelet is not repaired: in maintenance: new memory, Ann") ? true : undefined;
     });
@@ -124,7 +124,7 @@ describe("with self_heal", () => {
       if (wrote.code !== 0) throw new Error(wrote.stderr);
       return true;
     });
-    console.log(`NOSPACE after ${writes} writes, mended after ${((Date.now() - begun) / 1000).toFixed(1)} s`);
+    console.log(`NOSPACE after ${writes} writes, repaired after ${((Date.now() - begun) / 1000).toFixed(1)} s`);
     const alarms = await etcdctl(cluster.machine("a"), "alarm", "list");
     expect(alarms.stdout.trim()).toBe("");
     const told = await eventually("the events", 60, async () => {

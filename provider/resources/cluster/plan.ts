@@ -53,7 +53,7 @@ async function destroyRefusal(prior: ObjectValue, context: Context): Promise<rea
   return barrier ? tenantsRefusal(managementOf(barrier.attributes, barrier.private), "plan", context) : [];
 }
 
-export async function planCluster({ prior, proposed }: PlanRequest, context: Context, makers: VendorFactory): Promise<PlanResponse> {
+export async function planCluster({ prior, proposed }: PlanRequest, context: Context, vendorFactory: VendorFactory): Promise<PlanResponse> {
   if (proposed === null) return { planned: null, diagnostics: prior ? await destroyRefusal(prior, context) : [] };
   const refuse = (diagnostics: readonly Diagnostic[]): PlanResponse => ({ planned: prior ?? proposed, diagnostics });
   if (hasUnknownInput(clusterInputs, proposed)) return planPartlyKnownCluster(prior, proposed);
@@ -77,7 +77,7 @@ export async function planCluster({ prior, proposed }: PlanRequest, context: Con
     key: parsed.spec.name,
     given: givenToGroups(other ? null : prior),
   };
-  const work = await planWork(wanted, other ? empty : storedInventoryOf(prior), context, makers);
+  const work = await planWork(wanted, other ? empty : storedInventoryOf(prior), context, vendorFactory);
   if (work.diagnostics.some((d) => d.severity === "error")) return refuse(work.diagnostics);
   const timeouts = proposed.timeouts ?? null;
   if (prior && !other && isSettled(prior, work) && sameInputs(clusterInputs, prior, proposed)) {

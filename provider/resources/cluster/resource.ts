@@ -20,7 +20,7 @@ import { adoptionRefusal } from "./adopting.js";
 import { isProtected, planCluster, protectedError, wasReady } from "./plan.js";
 import { clusterResourceSchema, clusterTimeouts } from "./schema.js";
 
-const unguarded = (makers: VendorFactory): Resource =>
+const unguarded = (vendorFactory: VendorFactory): Resource =>
   managedResource(
     {
       name: clusterType,
@@ -37,7 +37,7 @@ const unguarded = (makers: VendorFactory): Resource =>
         context.oncePerWalk ? neighborProblems(context, candidateOf(plainInputs(clusterInputs, config)), null) : [],
       unclear: (context) => clusterSeen(context, null),
       plan: planCluster,
-      ask(planned) {
+      evaluate(planned) {
         const input = plainInputs(clusterInputs, planned);
         const { spec, problems } = parseSpec(input);
         if (!spec) return problemDiagnostics(problems);
@@ -52,7 +52,7 @@ const unguarded = (makers: VendorFactory): Resource =>
       spec: (state) => parseStoredSpec(plainInputs(clusterInputs, state)).spec ?? null,
       protection: (prior) => [...adoptionRefusal(prior), ...(isProtected(prior) ? [protectedError(prior)] : [])],
     },
-    makers,
+    vendorFactory,
   );
 
 const holderOf = (value: ObjectValue): CaHolder => ({
@@ -75,5 +75,5 @@ const withGateway = (resource: Resource): Resource => ({
   },
 });
 
-export const honestCluster = (makers: VendorFactory): Resource =>
-  guardCas(withGateway(unguarded(makers)), { holderOf, namedByAddress: false });
+export const honestCluster = (vendorFactory: VendorFactory): Resource =>
+  guardCas(withGateway(unguarded(vendorFactory)), { holderOf, namedByAddress: false });

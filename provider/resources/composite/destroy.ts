@@ -43,7 +43,7 @@ export async function destroyAll(
   { owner, spec, resources }: DestroyTarget,
   context: Context,
   timeoutMs: number,
-  makers: VendorFactory,
+  vendorFactory: VendorFactory,
 ): Promise<DestroyResult> {
   const folder = checkpointFolder(owner);
   const { stored } = currentInventory(prior, folder);
@@ -62,7 +62,7 @@ export async function destroyAll(
   if (!checkpoint.signal.aborted) for (const [one] of groups) deleteCheckpoint(one);
   let refused = false;
   const diagnostics = await withTimeLimit(timeoutMs, checkpoint.signal, async (signal) => {
-    const input = { vendorOf: makers({ ...context, signal }, spec, account), outside: (): undefined => undefined };
+    const input = { vendorOf: vendorFactory({ ...context, signal }, spec, account), outside: (): undefined => undefined };
     const types = [...typesOf(inventory).map(([, type]) => type), ...resources.filter(({ data }) => !data).map(({ type }) => type)];
     const cleared =
       spec === null ? [] : await catchVendorErrors(() => clearInterruptedCreates(owner, resources, writer, types, input.vendorOf));

@@ -30,10 +30,10 @@ export async function anyObjectExists(
   { objects, account }: StoredInventory,
   spec: ClusterSpec | null,
   context: Context,
-  makers: VendorFactory,
+  vendorFactory: VendorFactory,
 ): Promise<boolean> {
   const writer = new InventoryWriter(objects);
-  const vendorOf = makers(roundContext(context), spec, new Account(account));
+  const vendorOf = vendorFactory(roundContext(context), spec, new Account(account));
   await refreshAll({ writer, vendorOf, signal: context.signal, only: ({ type }) => !tracksCluster(type) });
   return writer.names().some((name) => !tracksCluster(writer.current(name)?.type ?? ""));
 }
@@ -49,15 +49,19 @@ export interface CheckpointQuery {
 }
 
 /** Returns the error that blocks any change, or null. */
-export async function checkForeignCheckpoint(asked: CheckpointQuery, context: Context, makers: VendorFactory): Promise<Diagnostic | null> {
+export async function checkForeignCheckpoint(
+  asked: CheckpointQuery,
+  context: Context,
+  vendorFactory: VendorFactory,
+): Promise<Diagnostic | null> {
   const { prior, key, folder, spec } = asked;
   const stored = storedInventoryOf(prior);
   const { foreign } = findInventory(stored, folder);
-  if (foreign && (await anyObjectExists(foreign.stored, spec, context, makers))) return refused(key, foreign, folder, stored);
+  if (foreign && (await anyObjectExists(foreign.stored, spec, context, vendorFactory))) return refused(key, foreign, folder, stored);
   // Older versions identified clusters by name only and used another path.
   const earlier = readCheckpoint(dataPath(`${key}.unsaved.json`));
   if (earlier) mkdirSync(folder, { recursive: true });
-  if (earlier && stored.serial === 0 && (await anyObjectExists(earlier.stored, spec, context, makers)))
+  if (earlier && stored.serial === 0 && (await anyObjectExists(earlier.stored, spec, context, vendorFactory)))
     return refused(key, earlier, folder, stored);
   if (earlier && sameLineage(stored, earlier.stored)) {
     if (earlier.stored.serial > stored.serial) renameSync(earlier.path, takeOverPath(folder));

@@ -42,7 +42,7 @@ export interface PluginInput {
   /** The account that owns the cluster. */
   readonly account: Account;
   readonly start: StartPlugin;
-  readonly pace: Partial<ExecutorTiming>;
+  readonly timing: Partial<ExecutorTiming>;
 }
 
 /** Prefix of the `once` keys of a plugin's cached answers. */
@@ -59,7 +59,7 @@ interface Shared {
   account: string | null;
 }
 
-export function pluginOf({ provider, cloud, spec, context, account, start, pace }: PluginInput): Port {
+export function pluginOf({ provider, cloud, spec, context, account, start, timing }: PluginInput): Port {
   const { log, signal } = context;
   const facts = vendorFacts(cloud);
   const config: ObjectValue = resolveArgs(provider.args(spec), nothing);
@@ -95,7 +95,7 @@ export function pluginOf({ provider, cloud, spec, context, account, start, pace 
   };
   // The cluster and its node groups share a journal; their object names are distinct.
   const path = join(checkpointFolderOf(spec), "journal");
-  const journal = (): Promise<Journal> => context.once(`journal/${path}`, () => recovered(path, vendors, log, pace));
+  const journal = (): Promise<Journal> => context.once(`journal/${path}`, () => recovered(path, vendors, log, timing));
   // A leftover entry is harmless: the next run finds its object in the state.
   const settled = (name: string): Promise<void> =>
     journal()
@@ -112,13 +112,13 @@ export function pluginOf({ provider, cloud, spec, context, account, start, pace 
     noted: () => readOpenOperations(path),
     log,
     signal,
-    pace,
+    timing,
   });
 }
 
-async function recovered(path: string, vendors: VendorPool, log: Log, pace: Partial<ExecutorTiming>): Promise<Journal> {
+async function recovered(path: string, vendors: VendorPool, log: Log, timing: Partial<ExecutorTiming>): Promise<Journal> {
   const journal = { ...openJournal(path), replicate: replicateCheckpoints };
   atExit(() => journal.close());
-  await createExecutor({ vendors, journal, lookups: {}, log, pace }).ready();
+  await createExecutor({ vendors, journal, lookups: {}, log, timing }).ready();
   return journal;
 }

@@ -38,9 +38,9 @@ export interface ManagedDefinition {
   readonly advice?: (config: ObjectValue, context: Context) => readonly Diagnostic[];
   /** Called during validation if an input is unknown. */
   readonly unclear?: (context: Context) => void;
-  readonly plan: (request: PlanRequest, context: Context, makers: VendorFactory) => Promise<PlanResponse>;
+  readonly plan: (request: PlanRequest, context: Context, vendorFactory: VendorFactory) => Promise<PlanResponse>;
   /** Evaluates a planned value, or returns diagnostics if it is invalid. */
-  readonly ask: (planned: ObjectValue, prior: ObjectValue | null) => Evaluation | readonly Diagnostic[];
+  readonly evaluate: (planned: ObjectValue, prior: ObjectValue | null) => Evaluation | readonly Diagnostic[];
   /** See `WorkOptions.key`. */
   readonly key: (value: ObjectValue) => string;
   /** Must also work for a state whose spec this version cannot parse. */
@@ -51,10 +51,10 @@ export interface ManagedDefinition {
   readonly protection: (prior: ObjectValue) => readonly Diagnostic[];
 }
 
-export const managedResource = (definition: ManagedDefinition, makers: VendorFactory): Resource =>
-  withSpecSpellings(withCost(lifecycle(definition, makers)));
+export const managedResource = (definition: ManagedDefinition, vendorFactory: VendorFactory): Resource =>
+  withSpecSpellings(withCost(lifecycle(definition, vendorFactory)));
 
-const lifecycle = (definition: ManagedDefinition, makers: VendorFactory): Resource => ({
+const lifecycle = (definition: ManagedDefinition, vendorFactory: VendorFactory): Resource => ({
   name: definition.name,
   schema: definition.schema,
   importState: (id, context) => importManaged(definition.name, definition.schema, id, context),
@@ -72,16 +72,16 @@ const lifecycle = (definition: ManagedDefinition, makers: VendorFactory): Resour
     ];
   },
 
-  plan: (request, context) => definition.plan(request, context, makers),
-  create: (request, context) => apply(definition, request, context, "create", makers),
-  update: (request, context) => apply(definition, request, context, "update", makers),
+  plan: (request, context) => definition.plan(request, context, vendorFactory),
+  create: (request, context) => apply(definition, request, context, "create", vendorFactory),
+  update: (request, context) => apply(definition, request, context, "update", vendorFactory),
 
   async read({ state }, context) {
     const desired = (): Desired | undefined => {
-      const ask = definition.ask(state, state);
-      return "wanted" in ask ? ask.wanted : undefined;
+      const evaluation = definition.evaluate(state, state);
+      return "wanted" in evaluation ? evaluation.wanted : undefined;
     };
-    const { writer, inventory, diagnostics } = await readWork(state, storedResourceOf(definition, state), context, makers, desired);
+    const { writer, inventory, diagnostics } = await readWork(state, storedResourceOf(definition, state), context, vendorFactory, desired);
     return { state: { ...state, inventory, versions: await versionsOf(writer, state.versions ?? null, context) }, diagnostics };
   },
 
@@ -95,14 +95,14 @@ const lifecycle = (definition: ManagedDefinition, makers: VendorFactory): Resour
     const foreign = await checkForeignCheckpoint(
       { ...kept, prior, cluster: owner.cluster, folder: checkpointFolder(owner) },
       context,
-      makers,
+      vendorFactory,
     );
     if (foreign) return { state: prior, diagnostics: [foreign] };
     const computed = withLogFile(context, text(prior.log));
     const limit = timeoutMs(prior, "delete", definition.timeouts.delete);
-    const ask = definition.ask(prior, prior);
-    const resources = "wanted" in ask ? ask.wanted.resources : [];
-    const { inventory, diagnostics } = await destroyAll(prior, { ...kept, resources }, computed, limit, makers);
+    const evaluation = definition.evaluate(prior, prior);
+    const resources = "wanted" in evaluation ? evaluation.wanted.resources : [];
+    const { inventory, diagnostics } = await destroyAll(prior, { ...kept, resources }, computed, limit, vendorFactory);
     return { state: inventory === null ? null : { ...prior, inventory }, diagnostics };
   },
 });
@@ -118,28 +118,28 @@ async function apply(
   { prior, planned }: ApplyRequest,
   context: Context,
   verb: "create" | "update",
-  makers: VendorFactory,
+  vendorFactory: VendorFactory,
 ): Promise<StateResponse> {
   // Only `timeouts` changed, so there is nothing to apply.
   if (!isUnknown(planned.inventory)) return { state: planned };
-  const ask = definition.ask(planned, prior);
-  if (!("wanted" in ask)) return { state: prior, diagnostics: ask };
-  const { spec } = ask.wanted;
+  const evaluation = definition.evaluate(planned, prior);
+  if (!("wanted" in evaluation)) return { state: prior, diagnostics: evaluation };
+  const { spec } = evaluation.wanted;
   const key = definition.key(planned);
   const busy = await lockCluster(context, checkpointFolderOf(spec));
   if (busy) return { state: prior, diagnostics: [busy] };
   const foreign = await checkForeignCheckpoint(
     { prior, key, cluster: spec.name, folder: checkpointFolderOf(spec, key), spec },
     context,
-    makers,
+    vendorFactory,
   );
   if (foreign) return { state: prior, diagnostics: [foreign] };
-  const { writer, outcome, failed, diagnostics } = await applyWork(ask.wanted, {
+  const { writer, outcome, failed, diagnostics } = await applyWork(evaluation.wanted, {
     context: withLogFile(context, text(planned.log)),
     prior,
     planned,
     key,
-    makers,
+    vendorFactory,
     timeoutMs: timeoutMs(planned, verb, definition.timeouts[verb]),
   });
   if (failed && prior) {
@@ -148,7 +148,7 @@ async function apply(
     return { state: { ...prior, inventory, versions, status } as ObjectValue, diagnostics };
   }
   if (failed && writer.names().length === 0) return { state: null, diagnostics };
-  const state = unknownAsNull({ ...planned, ...ask.computed(writer), ...outcome }) as ObjectValue;
+  const state = unknownAsNull({ ...planned, ...evaluation.computed(writer), ...outcome }) as ObjectValue;
   // An error would taint a cluster that is ready. Its status, FAILED, makes the next apply continue with the addon.
   if (failed && diagnostics.every(({ severity, code }) => severity === "warning" || code?.startsWith("addon-")))
     return { state, diagnostics: diagnostics.map((one) => ({ ...one, severity: "warning" })) };

@@ -18,9 +18,9 @@ import { answersKey, pluginOf, type StartPlugin, startInstalled } from "./plugin
  */
 export type VendorFactory = (context: Context, spec: ClusterSpec | null, account: Account) => VendorOf;
 
-/** `own`: this provider's resources, which run in process. `start`: starts the cloud's provider. `pace`: overrides retry timing. */
+/** `own`: this provider's resources, which run in process. `start`: starts the cloud's provider. `timing`: overrides retry timing. */
 export const createVendorFactory =
-  (own: readonly Resource[], start: StartPlugin = startInstalled, pace: Partial<ExecutorTiming> = {}): VendorFactory =>
+  (own: readonly Resource[], start: StartPlugin = startInstalled, timing: Partial<ExecutorTiming> = {}): VendorFactory =>
   (context, spec, account) => {
     const inProcess = inProcessVendor(own, withoutCaGuard(context));
     // One plugin adapter for all objects, because it caches data sources.
@@ -30,7 +30,7 @@ export const createVendorFactory =
       if (spec === null) throw unsupportedState(type);
       const { provider } = mappingOf(spec);
       if (!provider || !type.startsWith(`${provider.type}_`)) throw new TypeError(`no provider for ${type}`);
-      plugin ??= pluginOf({ provider, cloud: cloudOf(spec.iaas), spec, context, account, start, pace });
+      plugin ??= pluginOf({ provider, cloud: cloudOf(spec.iaas), spec, context, account, start, timing });
       return plugin;
     };
   };

@@ -57,13 +57,18 @@ export interface WorkPlan {
 
 const rows = (changes: Plan["changes"]): Value => blocksOf(changes).map((block) => ({ ...block }));
 
-export async function planWork(wanted: Desired, stored: StoredInventory, context: Context, makers: VendorFactory): Promise<WorkPlan> {
+export async function planWork(
+  wanted: Desired,
+  stored: StoredInventory,
+  context: Context,
+  vendorFactory: VendorFactory,
+): Promise<WorkPlan> {
   const { outside, members, known, given = new Set() } = wanted;
   const inventory = stored.objects;
   const first = firstPhase(wanted, inventory);
   const { resources } = first ?? wanted;
   const retained = deferredDeletes(resources, inventory, given);
-  const input = { resources, inventory, outside, retained, vendorOf: makers(context, wanted.spec, new Account(stored.account)) };
+  const input = { resources, inventory, outside, retained, vendorOf: vendorFactory(context, wanted.spec, new Account(stored.account)) };
   const now = await planAll(input);
   const noted = findInventory(stored, checkpointFolderOf(wanted.spec, wanted.key)).stored.objects;
   const extra = await untrackedAtPlan({ ...wanted, ...first }, { ...input, inventory: noted }, now, context);
@@ -99,7 +104,7 @@ export interface Work {
 }
 
 export interface WorkOptions {
-  readonly makers: VendorFactory;
+  readonly vendorFactory: VendorFactory;
   readonly context: Context;
   /** null for a create. */
   readonly prior: ObjectValue | null;
@@ -146,10 +151,10 @@ export async function applyWork(wanted: Desired, options: WorkOptions): Promise<
 
 const hasFailed = ({ diagnostics }: Reconciled): boolean => diagnostics.some(({ severity }) => severity === "error");
 
-async function beginApply({ spec, resources }: Desired, { context, prior, makers, key }: WorkOptions): Promise<Apply> {
+async function beginApply({ spec, resources }: Desired, { context, prior, vendorFactory, key }: WorkOptions): Promise<Apply> {
   const folder = checkpointFolderOf(spec, key);
   const found = currentInventory(prior, folder);
-  const recovered = found.lost && (prior !== null || (await anyObjectExists(found.stored, spec, context, makers)));
+  const recovered = found.lost && (prior !== null || (await anyObjectExists(found.stored, spec, context, vendorFactory)));
   const stored = found.lost && !recovered ? empty : found.stored;
   const serial = storedInventoryOf(prior).serial + 1;
   const lineage = stored.lineage ?? randomUUID();
@@ -162,7 +167,7 @@ async function beginApply({ spec, resources }: Desired, { context, prior, makers
 }
 
 /** Also records the steps as events in the cluster. */
-async function reconcilePhases(wanted: Desired, apply: Apply, { context, makers, timeoutMs }: WorkOptions): Promise<Applied> {
+async function reconcilePhases(wanted: Desired, apply: Apply, { context, vendorFactory, timeoutMs }: WorkOptions): Promise<Applied> {
   const { stored, account, checkpoint, writer, retained } = apply;
   const log = (message: string): void => context.log("info", message, { cluster: wanted.spec.name });
   const events = eventWriter(() => apiOf(writer, context), log, context.clock);
@@ -175,7 +180,7 @@ async function reconcilePhases(wanted: Desired, apply: Apply, { context, makers,
       signal,
       clock: context.clock,
       tracksCluster,
-      vendorsOf: () => makers(roundContext({ ...context, signal }), wanted.spec, account),
+      vendorsOf: () => vendorFactory(roundContext({ ...context, signal }), wanted.spec, account),
       log,
       onStep: (step) => events.add(eventOf(step, wanted.members, writer, context.clock.now())),
     }).catch((cause: unknown) => crashResult(cause, context));
@@ -276,23 +281,23 @@ export async function readWork(
   state: ObjectValue,
   { key, owner, spec }: StoredResource,
   context: Context,
-  makers: VendorFactory,
+  vendorFactory: VendorFactory,
   desired?: () => Desired | undefined,
 ): Promise<RefreshResult> {
   await waitForOrphanedProvider(checkpointFolder({ ...owner, group: null }));
   const { stored, lost } = currentInventory(state, checkpointFolder(owner));
   const writer = new InventoryWriter(stored.objects);
   const account = new Account(stored.account);
-  const asked = { vendorOf: makers(context, spec, account), signal: context.signal };
-  const refreshed = refreshAll({ writer, ...asked });
+  const access = { vendorOf: vendorFactory(context, spec, account), signal: context.signal };
+  const refreshed = refreshAll({ writer, ...access });
   const cloud = spec && mappingOf(spec).provider?.type;
   const ahead = async (): Promise<void> => {
     const wanted = cloud ? desired?.() : undefined;
-    if (wanted) await planAhead({ ...wanted, ...asked, inventory: stored.objects }, (type) => type.startsWith(`${cloud}_`));
+    if (wanted) await planAhead({ ...wanted, ...access, inventory: stored.objects }, (type) => type.startsWith(`${cloud}_`));
   };
   // Whatever fails ahead fails again in the plan, which reports it.
   const [others] = await Promise.all([
-    untrackedAtRefresh({ ...asked, cluster: key, inventory: stored.objects, after: writer, refreshed }, context),
+    untrackedAtRefresh({ ...access, cluster: key, inventory: stored.objects, after: writer, refreshed }, context),
     Promise.allSettled([ahead()]),
   ]);
   const { diagnostics } = await refreshed;

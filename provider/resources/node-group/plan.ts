@@ -79,7 +79,11 @@ export function groupProblems(config: ObjectValue, context: Context): readonly D
   return wrong.length > 0 ? wrong : refusedByAll(context, name, group);
 }
 
-export async function planNodeGroup({ prior, proposed }: PlanRequest, context: Context, makers: VendorFactory): Promise<PlanResponse> {
+export async function planNodeGroup(
+  { prior, proposed }: PlanRequest,
+  context: Context,
+  vendorFactory: VendorFactory,
+): Promise<PlanResponse> {
   if (proposed === null) return { planned: null };
   const refuse = (diagnostics: readonly Diagnostic[]): PlanResponse => ({ planned: prior ?? proposed, diagnostics });
   const isPartlyKnown = hasUnknownInput(nodeGroupInputs, proposed) || isUnknown(proposed.name) || isHandleUnknown(proposed);
@@ -97,7 +101,7 @@ export async function planNodeGroup({ prior, proposed }: PlanRequest, context: C
   // With an entirely unknown handle, existing machines could not be compared, so use the previous one.
   const judged =
     prior === null || other || wanted.known ? wanted : { ...wanted, outside: givenBefore(prior.cluster, outsideOf(wanted.resources)) };
-  const work = await planWork(judged, other ? empty : storedInventoryOf(prior), context, makers);
+  const work = await planWork(judged, other ? empty : storedInventoryOf(prior), context, vendorFactory);
   if (work.diagnostics.some((d) => d.severity === "error")) return refuse(work.diagnostics);
   const same = prior !== null && !other && !renamed && sameInputs(nodeGroupInputs, prior, proposed) && sameCluster(prior, proposed);
   if (prior && same && isSettled(prior, work)) {

@@ -12,7 +12,7 @@ import { groupAdvice } from "./advice.js";
 import { groupProblems, parseGroup, planNodeGroup } from "./plan.js";
 import { nodeGroupResourceSchema, nodeGroupTimeouts } from "./schema.js";
 
-export const honestNodeGroup = (makers: VendorFactory): Resource =>
+export const honestNodeGroup = (vendorFactory: VendorFactory): Resource =>
   managedResource(
     {
       name: nodeGroupType,
@@ -22,7 +22,7 @@ export const honestNodeGroup = (makers: VendorFactory): Resource =>
       problems: groupProblems,
       advice: groupAdvice,
       plan: planNodeGroup,
-      ask(planned, prior) {
+      evaluate(planned, prior) {
         const { wanted, problems } = parseGroup(planned, prior);
         return wanted ? { wanted, computed: () => ({}) } : problems;
       },
@@ -35,5 +35,5 @@ export const honestNodeGroup = (makers: VendorFactory): Resource =>
       // Deletion protection applies only to the cluster.
       protection: () => [],
     },
-    makers,
+    vendorFactory,
   );

@@ -21,7 +21,7 @@ export async function destroySafely(run: Run, address: string, plan: ObjectPlan)
     const last = attempt === maxAttempts || run.draining() || !isRetryable(applied.diagnostics);
     if (last) return { outcome: seen.outcome === "unknown" ? "unknown" : "failed", state, diagnostics: applied.diagnostics };
     run.log("info", `${address} could not be deleted yet (attempt ${attempt} of ${maxAttempts})`);
-    await run.clock.sleep(run.pace.pollMs * 2 ** (attempt - 1));
+    await run.clock.sleep(run.timing.pollMs * 2 ** (attempt - 1));
   }
 }
 
@@ -41,7 +41,7 @@ export async function updateSafely(run: Run, address: string, first: ObjectPlan)
     const current = plan;
     const applied = await journaled(run, address, current, "update", (vendor) => applyObject(vendor, current));
     if (applied.outcome !== "unknown" || current.prior === null || current.config === null) return applied;
-    await run.clock.sleep(run.pace.settleMs);
+    await run.clock.sleep(run.timing.settleMs);
     const seen = await reread(run, current.type, current.prior);
     if (seen.outcome === "gone") return { outcome: "failed", state: null, diagnostics: [...applied.diagnostics, vanished(address)] };
     if (seen.outcome === "unknown" || seen.state === null) return applied;

@@ -26,12 +26,12 @@ export async function clearInterrupted(run: Run, address: string): Promise<reado
   return [];
 }
 
-async function find({ vendors, lookups, pace, clock }: Run, type: string, id: string | null, wanted: ObjectValue): Promise<Found> {
+async function find({ vendors, lookups, timing, clock }: Run, type: string, id: string | null, wanted: ObjectValue): Promise<Found> {
   if (id !== null) return { kind: "ids", ids: [id] };
   const lookup = lookups[type];
   // the caller that opened the journal has already waited for requests in flight
   return lookup
-    ? lookUpSettled(vendors.get, lookup, wanted, { since: 0, settleMs: pace.settleMs, clock })
+    ? lookUpSettled(vendors.get, lookup, wanted, { since: 0, settleMs: timing.settleMs, clock })
     : { kind: "unknown", why: "nothing to go by", diagnostics: [] };
 }
 

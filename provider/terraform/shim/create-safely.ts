@@ -91,7 +91,7 @@ const recovered = (now: Applied, before: Applied): Applied => ({
 });
 
 const look = (run: Run, wanted: ObjectValue, lookup: Lookup, since: number): Promise<Found> =>
-  lookUpSettled(run.vendors.get, lookup, wanted, { since, settleMs: run.pace.settleMs, clock: run.clock });
+  lookUpSettled(run.vendors.get, lookup, wanted, { since, settleMs: run.timing.settleMs, clock: run.clock });
 
 /** Adopts the object, with a restarted plugin if the first one dies. */
 async function adopt(run: Run, plan: ObjectPlan, id: string): Promise<Seen> {
@@ -142,8 +142,8 @@ async function lookAndAdopt(
     if (adopted !== "vanished") return adopted;
     // a lookup that computes the id in advance returns it whether or not the object exists
     const [id = ""] = found.kind === "ids" ? found.ids : [];
-    if (gone.has(id) && run.clock.now() - since >= run.pace.settleMs) return null;
-    if (gone.has(id)) await run.clock.sleep(run.pace.pollMs);
+    if (gone.has(id) && run.clock.now() - since >= run.timing.settleMs) return null;
+    if (gone.has(id)) await run.clock.sleep(run.timing.pollMs);
     gone.add(id);
     // The cloud deleted the object while we were reading it and may be creating another: Neutron restarts a request when its database
     // rejects a part of it.
@@ -215,7 +215,7 @@ async function removeFound(run: Run, address: string, plan: ObjectPlan, id: stri
 async function waitUntilReady(run: Run, address: string, plan: ObjectPlan, lookup: Lookup, first: ObjectState): Promise<Adopted> {
   let state = first;
   const begun = run.clock.now();
-  const until = begun + run.pace.readyMs;
+  const until = begun + run.timing.readyMs;
   for (;;) {
     const seen = await readObject(await run.vendors.get(), plan.type, state);
     if (seen.outcome === "gone") return "vanished";
@@ -228,7 +228,7 @@ async function waitUntilReady(run: Run, address: string, plan: ObjectPlan, looku
     }
     if (run.clock.now() >= until || run.draining())
       return { outcome: "failed", state, diagnostics: seen.diagnostics.length > 0 ? seen.diagnostics : [notReady(run, address)] };
-    await run.clock.sleep(run.pace.pollMs);
+    await run.clock.sleep(run.timing.pollMs);
   }
 }
 
@@ -250,5 +250,5 @@ const notReady = (run: Run, address: string): Diagnostic =>
   error(
     "object-not-ready",
     "Object did not become ready",
-    `${address} exists, but was not ready after ${Math.round(run.pace.readyMs / 1000)} s. The next apply checks it again.`,
+    `${address} exists, but was not ready after ${Math.round(run.timing.readyMs / 1000)} s. The next apply checks it again.`,
   );

@@ -21,21 +21,21 @@ export interface ExecutorOptions {
   readonly journal: Journal;
   readonly lookups: Lookups;
   readonly log: Log;
-  readonly pace?: Partial<ExecutorTiming>;
+  readonly timing?: Partial<ExecutorTiming>;
   readonly clock?: Clock;
 }
 
 export function createExecutor(options: ExecutorOptions): Executor {
-  const pace = { ...defaults, ...options.pace };
+  const timing = { ...defaults, ...options.timing };
   const clock = options.clock ?? systemClock;
   let draining = false;
   let since = clock.now();
   const inFlight = new Set<Promise<unknown>>();
   const waiting: (() => void)[] = [];
-  const run = (): Run => ({ ...options, pace, clock, since, draining: () => draining });
+  const run = (): Run => ({ ...options, timing, clock, since, draining: () => draining });
 
   const limited = async (work: () => Promise<Applied>): Promise<Applied> => {
-    while (inFlight.size >= pace.atOnce) await new Promise<void>((free) => waiting.push(free));
+    while (inFlight.size >= timing.atOnce) await new Promise<void>((free) => waiting.push(free));
     const job = work();
     inFlight.add(job);
     try {
@@ -69,8 +69,11 @@ export function createExecutor(options: ExecutorOptions): Executor {
         options.log("warn", `killing process ${intent.vendor.pid}: a killed run left this provider plugin running`);
         process.kill(intent.vendor.pid, "SIGKILL");
       }
-      options.log("info", `an earlier run was interrupted: waiting ${Math.round(pace.settleMs / 1000)} s for its cloud requests to finish`);
-      await clock.sleep(pace.settleMs);
+      options.log(
+        "info",
+        `an earlier run was interrupted: waiting ${Math.round(timing.settleMs / 1000)} s for its cloud requests to finish`,
+      );
+      await clock.sleep(timing.settleMs);
     },
     apply: (address, plan) => limited(() => execute(address, plan).catch((cause) => givenUp(plan, cause))),
     clear: (address) => clearInterrupted(run(), address).catch((cause: unknown) => [lostDiagnostic(cause)]),
@@ -81,10 +84,10 @@ export function createExecutor(options: ExecutorOptions): Executor {
         while (inFlight.size > 0) await Promise.allSettled(inFlight);
         return true;
       };
-      if (await within(pace.graceMs, ended())) return;
+      if (await within(timing.graceMs, ended())) return;
       options.log("warn", "the cloud's provider did not finish in time; cancelling its operations and looking up their objects");
       const vendor = await cancelWork(options);
-      if (await within(pace.stopMs, ended())) return;
+      if (await within(timing.stopMs, ended())) return;
       options.log("warn", "the cloud's provider is not responding; terminating it and looking up its objects");
       await vendor?.close();
       await ended();

@@ -31,7 +31,7 @@ export interface Run {
   readonly journal: Journal;
   readonly lookups: Lookups;
   readonly log: Log;
-  readonly pace: ExecutorTiming;
+  readonly timing: ExecutorTiming;
   readonly clock: Clock;
   /** The time after which no earlier run can have sent a request; see `lookUpSettled`. */
   readonly since: number;

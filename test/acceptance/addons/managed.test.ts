@@ -6,7 +6,7 @@ import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { commands } from "../../../provider/cli/commands.js";
 import { main } from "../../../provider/cli/main.js";
 import { configMapOf, manifestOf } from "../../support/addons/cluster.js";
-import { standInCloud } from "../../support/fakes/kube/cloud.js";
+import { fakeLocalCloud } from "../../support/fakes/kube/cloud.js";
 import { fullSynth, type Program } from "../../support/fixtures/full-synth.js";
 import { freePort } from "../../support/harness/free-port.js";
 import { type Workspace, workspace } from "../../support/programs/terraform.js";
@@ -19,7 +19,7 @@ const manifest = (name: string, value = "1"): string => manifestOf(configMapOf(n
 async function start() {
   vi.stubEnv("HONEST_PAAS_BUNDLE_PASSPHRASE", "sixteen letters and more");
   const port = await freePort();
-  const cloud = await standInCloud({ port });
+  const cloud = await fakeLocalCloud({ port });
   onTestFinished(() => cloud.close());
   const folder = async (): Promise<Workspace> => {
     const w = await workspace({ provider: cloud.provider });

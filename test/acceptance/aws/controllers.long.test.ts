@@ -18,7 +18,7 @@ import { type Emulator, startEmulator } from "../../support/aws/emulator.js";
 import { denials } from "../../support/aws/iam.js";
 import { objectsOf } from "../../support/aws/objects.js";
 import { awsInstallation } from "../../support/aws/provider.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { must, objectsOfPart } from "../../support/fixtures/barrier-parts.js";
 import { ec2Stack, zonesOf } from "../../support/fixtures/ec2-cluster.js";
 import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";
@@ -95,7 +95,7 @@ describe("AWS's controllers against an emulator", { timeout: 900_000 }, () => {
     programs = await awsControllers();
     api = await startEmulator(region);
     given = await objectsOf(api);
-    w = await workspace({ provider: (await standInHonest()).provider, cliConfig: await awsInstallation(plugins), env: api.environment });
+    w = await workspace({ provider: (await fakeHonest()).provider, cliConfig: await awsInstallation(plugins), env: api.environment });
   }, 3_600_000);
   afterEach(({ task }) => {
     if (task.result?.state === "fail") for (const pod of pods) console.log(pod.log().slice(-4000));

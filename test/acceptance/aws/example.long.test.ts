@@ -10,7 +10,7 @@ import { awsInstallation } from "../../support/aws/provider.js";
 import { awsSchemaFile, extractAwsSchema } from "../../support/aws/schema.js";
 import { run } from "../../support/clusters/demo-project.js";
 import { must } from "../../support/clusters/user-project.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { ec2Stack, zonesOf } from "../../support/fixtures/ec2-cluster.js";
 import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { changes } from "../clouds/fixture.js";
@@ -40,7 +40,7 @@ describe("the AWS provider against an emulator", { timeout: 1_200_000 }, () => {
     [image = ""] = await api.ask("ec2", { Action: "DescribeImages" }, "imageId");
     given = await objectsOf(api);
     const cliConfig = await awsInstallation(join(folder, "plugins"));
-    w = await workspace({ provider: (await standInHonest()).provider, cliConfig, env: api.environment });
+    w = await workspace({ provider: (await fakeHonest()).provider, cliConfig, env: api.environment });
   });
   afterEach(async () => {
     await w?.close();

@@ -16,7 +16,7 @@ const machine = "openstack_compute_instance_v2";
 const group = "openstack_compute_servergroup_v2";
 const disk = "openstack_blockstorage_volume_v3";
 const balancer = "openstack_lb_loadbalancer_v2";
-/** What the stand-in of the vendor's data sources looks at for each of its answers. */
+/** What the fake of the vendor's data sources looks at for each of its answers. */
 const besides = [`GET ${machine}`, "GET openstack_lb_monitor_v2"];
 const apply = (): Promise<Ran> => stage.terraform(["apply", "-no-color", "-auto-approve", "-input=false"]);
 const plan = (env: Readonly<Record<string, string>> = {}): Promise<Ran> =>

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import type { SnapshotList } from "../../../provider/cluster/backup/list.js";
-import { putSnapshot, type StandInS3, standInS3 } from "../../support/fakes/clouds/s3.js";
+import { type FakeS3, fakeS3, putSnapshot } from "../../support/fakes/clouds/s3.js";
 import { type Tool, tool } from "./fixture.js";
 
 const passphrase = "correct horse battery";
@@ -14,12 +14,12 @@ interface State {
     readonly instances: readonly { readonly attributes: { readonly uid?: string } }[];
   }[];
 }
-let s3: StandInS3;
+let s3: FakeS3;
 let t: Tool;
 beforeAll(async () => {
   // hide any local etcdutl: the test snapshots are not real databases
   vi.stubEnv("HONEST_PAAS_CACHE", "/nowhere");
-  s3 = await standInS3("backups");
+  s3 = await fakeS3("backups");
   const to = { endpoint: s3.endpoint, bucket: "backups", prefix: "eu", accessKeyId: "id", secretAccessKey: "a secret key" };
   t = await tool({ controlPlanes: 1, workers: 1, props: { backup: { target: { s3: to, passphrase } } } });
   const state = JSON.parse(await readFile(join(t.w.dir, "terraform.tfstate"), "utf8")) as State;

@@ -2,8 +2,8 @@
 // built from the schema. Each step ends with an empty plan. No machine boots, and no real cloud API is involved.
 import { afterEach, describe, expect, it } from "vitest";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { standInEc2 } from "../../support/fakes/providers/ec2.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeEc2 } from "../../support/fakes/providers/ec2.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { cloudSchema } from "../../support/fixtures/cloud-schema.js";
 import { type Ec2, ec2Input, ec2Stack, zonesOf } from "../../support/fixtures/ec2-cluster.js";
 import { type Workspace, workspace } from "../../support/programs/terraform.js";
@@ -24,8 +24,8 @@ async function start(cloud: Ec2, over: Input = {}) {
   const seen = (event: string, object: ObjectValue): void => {
     events.push(`${event} ${event.includes("honest_boot") ? String((object.spec as ObjectValue).name) : tagged(object)}`);
   };
-  const vendor = standInEc2(cloud, seen);
-  const honest = await standInHonest(seen);
+  const vendor = fakeEc2(cloud, seen);
+  const honest = await fakeHonest(seen);
   const w = await workspace({ provider: honest.provider, others: { [cloudSchema(cloud).source]: vendor.provider } });
   open.push(w);
   const write = (input: Input) => w.write({ "cdk.tf.json": ec2Stack(cloud, input) });

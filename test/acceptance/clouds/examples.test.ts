@@ -5,8 +5,8 @@ import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { run } from "../../support/clusters/demo-project.js";
 import { must } from "../../support/clusters/user-project.js";
-import { standInEc2 } from "../../support/fakes/providers/ec2.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeEc2 } from "../../support/fakes/providers/ec2.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { cloudSchema } from "../../support/fixtures/cloud-schema.js";
 import { workspace } from "../../support/programs/terraform.js";
 
@@ -28,8 +28,8 @@ describe.each(["aws", "k2"] as const)("examples/%s", (cloud) => {
   it("plans to create a resource for every block, and nothing else", async () => {
     const out = join(folder, cloud);
     await must(run(process.execPath, program(cloud), { cwd: root, env: { ...variables, CDKTF_OUTDIR: out } }));
-    const honest = await standInHonest();
-    const w = await workspace({ provider: honest.provider, others: { [cloudSchema(cloud).source]: standInEc2(cloud).provider } });
+    const honest = await fakeHonest();
+    const w = await workspace({ provider: honest.provider, others: { [cloudSchema(cloud).source]: fakeEc2(cloud).provider } });
     try {
       w.write({ "cdk.tf.json": readFileSync(join(out, "stacks", cloud, "cdk.tf.json"), "utf8") });
       await w.init();

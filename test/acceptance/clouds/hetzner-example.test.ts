@@ -5,8 +5,8 @@ import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { run } from "../../support/clusters/demo-project.js";
 import { must } from "../../support/clusters/user-project.js";
-import { standInHcloud } from "../../support/fakes/providers/hcloud.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeHcloud } from "../../support/fakes/providers/hcloud.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { workspace } from "../../support/programs/terraform.js";
 
 const root = resolve(import.meta.dirname, "../../..");
@@ -28,8 +28,8 @@ it("plans to create the resources that its README lists, and nothing else", asyn
   const out = join(folder, "out");
   const { stderr } = await must(run(process.execPath, program, { cwd: root, env: { ...variables, CDKTF_OUTDIR: out } }));
   expect(stderr).not.toContain("can no longer be ordered");
-  const honest = await standInHonest();
-  const w = await workspace({ provider: honest.provider, others: { "hetznercloud/hcloud": standInHcloud().provider } });
+  const honest = await fakeHonest();
+  const w = await workspace({ provider: honest.provider, others: { "hetznercloud/hcloud": fakeHcloud().provider } });
   try {
     w.write({ "cdk.tf.json": readFileSync(join(out, "stacks/hetzner/cdk.tf.json"), "utf8") });
     await w.init();

@@ -2,7 +2,7 @@
 import { TerraformStack, Testing } from "cdktf";
 import { afterEach, expect, it } from "vitest";
 import { Cluster, type ClusterProps } from "../../../constructs/index.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { fakeHetzner } from "../../support/hetzner/fake-api.js";
 import { pinnedHcloud } from "../../support/hetzner/provider.js";
 import { cliConfigFor, providerBinary } from "../../support/programs/provider-binary.js";
@@ -41,7 +41,7 @@ async function start(first: Wanted) {
   expect(missing).toBeNull();
   const api = await fakeHetzner();
   const env = { HCLOUD_ENDPOINT: api.endpoint, HETZNER_ENDPOINT: api.endpoint, HCLOUD_TOKEN: "t".repeat(64) };
-  const w = await workspace({ provider: (await standInHonest()).provider, cliConfig: cliConfigFor(pinnedHcloud.source, mirror), env });
+  const w = await workspace({ provider: (await fakeHonest()).provider, cliConfig: cliConfigFor(pinnedHcloud.source, mirror), env });
   open.push(w, api);
   w.write({ "cdk.tf.json": stackOf(first) });
   await w.init();

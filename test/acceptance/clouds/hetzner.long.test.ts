@@ -5,8 +5,8 @@ import { afterEach, describe, expect, it } from "vitest";
 import { Cluster, type ClusterProps } from "../../../constructs/index.js";
 import type { NodeGroupProps } from "../../../constructs/spec/gen/spec.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { standInHcloud } from "../../support/fakes/providers/hcloud.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeHcloud } from "../../support/fakes/providers/hcloud.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { changes, order } from "./fixture.js";
 
@@ -50,8 +50,8 @@ async function start(wanted: Wanted = {}) {
   const seen = (event: string, object: ObjectValue): void => {
     events.push(`${event} ${named(object)}`);
   };
-  const vendor = standInHcloud(seen);
-  const honest = await standInHonest(seen);
+  const vendor = fakeHcloud(seen);
+  const honest = await fakeHonest(seen);
   const w = await workspace({ provider: honest.provider, others: { "hetznercloud/hcloud": vendor.provider } });
   open.push(w);
   const write = (more: Wanted) => w.write({ "cdk.tf.json": stackOf(more) });

@@ -10,7 +10,7 @@ import { startInstalled } from "../../../provider/resources/composite/plugins.js
 import { createVendorFactory } from "../../../provider/resources/composite/session.js";
 import { honestNodeGroup } from "../../../provider/resources/node-group/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import {
   type Infrastructure,
   kubernetesInstallation,
@@ -103,7 +103,7 @@ describe.each([
 ] as const)("%s", (name, configuration) => {
   it("creates, updates, replaces and destroys a cluster, with an empty plan after each step", { timeout: 900_000 }, async () => {
     const nodes = new Map<unknown, ObjectValue>();
-    const { provider } = await standInHonest((event, object) => {
+    const { provider } = await fakeHonest((event, object) => {
       if (event === "create honest_node") nodes.set(object.role, object);
     });
     const own = provider.resources.filter((resource) => !["honest_cluster", "honest_node_group"].includes(resource.name));

@@ -2,8 +2,8 @@
 import { afterEach, expect, it } from "vitest";
 import { error } from "../../../provider/terraform/framework/diagnostic.js";
 import type { Resource } from "../../../provider/terraform/framework/resource.js";
-import { standInVendor } from "../../support/fakes/providers/from-schema.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeCloudProvider } from "../../support/fakes/providers/from-schema.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { cloudSchema } from "../../support/fixtures/cloud-schema.js";
 import { synth } from "../../support/fixtures/synth.js";
 import { type Workspace, workspace } from "../../support/programs/terraform.js";
@@ -42,9 +42,9 @@ function stackOf(openstack: object): object {
 
 it("creates volumes in Cinder's zone, and replaces nothing for another volume zone, key pair or DNS server", async () => {
   const schema = cloudSchema("openstack");
-  const { provider } = standInVendor(schema, { replace });
+  const { provider } = fakeCloudProvider(schema, { replace });
   const cloud = { ...provider, resources: provider.resources.map(onlyInNova) };
-  w = await workspace({ provider: (await standInHonest()).provider, others: { [schema.source]: cloud } });
+  w = await workspace({ provider: (await fakeHonest()).provider, others: { [schema.source]: cloud } });
   w.write({ "cdk.tf.json": stackOf({}) });
   await w.init();
   expect((await w.apply([], { expectFail: true })).stderr).toContain("Availability zone 'az1' is invalid");

@@ -11,10 +11,10 @@ import { honestNodeGroup } from "../../../provider/resources/node-group/resource
 import type { DataSource, Resource } from "../../../provider/terraform/framework/resource.js";
 import { run } from "../../support/clusters/demo-project.js";
 import { must } from "../../support/clusters/user-project.js";
-import { standInEc2 } from "../../support/fakes/providers/ec2.js";
-import { standInVendor } from "../../support/fakes/providers/from-schema.js";
-import { standInHcloud } from "../../support/fakes/providers/hcloud.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeEc2 } from "../../support/fakes/providers/ec2.js";
+import { fakeCloudProvider } from "../../support/fakes/providers/from-schema.js";
+import { fakeHcloud } from "../../support/fakes/providers/hcloud.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { inProcessVendor } from "../../support/fakes/providers/in-process-vendor.js";
 import { cloudSchema } from "../../support/fixtures/cloud-schema.js";
 import { type PlanJson, workspace } from "../../support/programs/terraform.js";
@@ -43,15 +43,15 @@ const secret = "canary-of-sixteen-characters";
 
 /** With a fake honest_addon, whose plan would download a chart. */
 async function ownResources(): Promise<readonly Resource[]> {
-  const fakes = (await standInHonest()).provider.resources;
+  const fakes = (await fakeHonest()).provider.resources;
   return (await loadProvider()).resources.map((one) =>
     one.name === "honest_addon" ? (fakes.find(({ name }) => name === one.name) ?? one) : one,
   );
 }
 
 /** With the data source by which the mapping finds the external network. */
-function standInOpenStack() {
-  const { provider } = standInVendor(cloudSchema("openstack"), {});
+function fakeOpenStackProvider() {
+  const { provider } = fakeCloudProvider(cloudSchema("openstack"), {});
   const [name, external] = (["string", "bool"] as const).map((type) => ({ type, optional: true, description: "A filter." }));
   const id = { type: "string", computed: true, description: "The network's ID." } as const;
   const network = {
@@ -104,10 +104,10 @@ function expectOpenStackSettings(plan: PlanJson): void {
 }
 
 it.each([
-  ["aws", "aws", () => standInEc2("aws"), "aws_instance", 2],
-  ["k2", "k2", () => standInEc2("k2"), "aws_instance", 1],
-  ["openstack", "openstack", standInOpenStack, "openstack_compute_instance_v2", 1],
-  ["hetzner", "hcloud", standInHcloud, "hcloud_server", 1],
+  ["aws", "aws", () => fakeEc2("aws"), "aws_instance", 2],
+  ["k2", "k2", () => fakeEc2("k2"), "aws_instance", 1],
+  ["openstack", "openstack", fakeOpenStackProvider, "openstack_compute_instance_v2", 1],
+  ["hetzner", "hcloud", fakeHcloud, "hcloud_server", 1],
 ] as const)(
   "production/%s.ts plans a whole cluster, warns of the quotas that it exceeds and shows no secret",
   async (name, cloud, vendor, machine, pools) => {
@@ -142,13 +142,13 @@ it.each([
 );
 
 it("hcl-production plans the cluster, its pools and their cost, and warns of the quotas that it exceeds", async () => {
-  const vendor = standInEc2("aws").provider;
+  const vendor = fakeEc2("aws").provider;
   // The fake has no data source for the check of credentials.
   const readData = async () => ({ state: {}, private: new Uint8Array(), diagnostics: [] });
   const start: StartPlugin = async (_, log) => ({ ...inProcessVendor(vendor, log), readData });
   const own = (await ownResources()).filter(({ name }) => !["honest_cluster", "honest_node_group"].includes(name));
-  const makers = createVendorFactory(own, start);
-  const provider = { ...(await loadProvider()), resources: [...own, honestCluster(makers), honestNodeGroup(makers)] };
+  const vendorFactory = createVendorFactory(own, start);
+  const provider = { ...(await loadProvider()), resources: [...own, honestCluster(vendorFactory), honestNodeGroup(vendorFactory)] };
   const w = await workspace({ provider, others: { "hashicorp/aws": vendor } });
   process.env.TF_DATA_DIR = join(w.dir, ".terraform");
   onTestFinished(() => {

@@ -1,6 +1,6 @@
 // The two stacks whose states are kept: one of constructs, one of honest_cluster. Both run on the fake local cloud.
 import { join } from "node:path";
-import type { StandInCloud } from "../../support/fakes/kube/cloud.js";
+import type { FakeLocalCloud } from "../../support/fakes/kube/cloud.js";
 import type { MachineOptions } from "../../support/fakes/kube/machines.js";
 import { freePort } from "../../support/harness/free-port.js";
 import type { Workspace } from "../../support/programs/terraform.js";
@@ -24,7 +24,7 @@ export interface Recording {
 
 export interface TestStack {
   readonly port: number;
-  readonly cloud: StandInCloud;
+  readonly cloud: FakeLocalCloud;
   readonly terraform: Workspace;
   configure(workerFlags?: Readonly<Record<string, string>>): Promise<void>;
   close(): Promise<void>;
@@ -50,10 +50,12 @@ async function configuration(checkout: string, kind: StackKind, port: number, fl
 
 /** With the constructs and the provider of `checkout`. */
 export async function startStack(checkout: string, kind: StackKind): Promise<TestStack> {
-  const { standInCloud } = await load<typeof import("../../support/fakes/kube/cloud.js")>(checkout, "test/support/fakes/kube/cloud.ts");
+  const fakes = await load<typeof import("../../support/fakes/kube/cloud.js")>(checkout, "test/support/fakes/kube/cloud.ts");
+  // its name in 7cd4b07 and 7a25ea31
+  const fakeLocalCloud: typeof fakes.fakeLocalCloud = fakes.fakeLocalCloud ?? Reflect.get(fakes, "standInCloud");
   const { workspace } = await load<typeof import("../../support/programs/terraform.js")>(checkout, "test/support/programs/terraform.ts");
   const port = await freePort();
-  const cloud = await standInCloud({ port });
+  const cloud = await fakeLocalCloud({ port });
   const terraform = await workspace({ provider: cloud.provider });
   // The provider runs in this process and keeps its files there.
   process.env.TF_DATA_DIR = join(terraform.dir, ".terraform");

@@ -12,7 +12,7 @@ import { parse } from "../../../constructs/spec/parse.js";
 import { wordProblem } from "../../../constructs/spec/problem.js";
 import { parsePartly, partlyKnown, refusedUnknowns } from "../../../provider/composite/unknown-inputs.js";
 import { unknown } from "../../../provider/terraform/framework/value.js";
-import { type StandInCloud, standInCloud } from "../../support/fakes/kube/cloud.js";
+import { type FakeLocalCloud, fakeLocalCloud } from "../../support/fakes/kube/cloud.js";
 import { mostDown } from "../../support/fakes/kube/most-down.js";
 import { nullProvider } from "../../support/fakes/providers/null-provider.js";
 import { clouds } from "../../support/fixtures/cloud-specs.js";
@@ -55,13 +55,13 @@ const replaced = async (w: Workspace): Promise<readonly string[]> =>
     .map(({ address }) => address.replace(/^\w+\.|_[0-9A-F]{8}$/g, ""));
 
 describe("on the local cloud", () => {
-  let cloud: StandInCloud;
+  let cloud: FakeLocalCloud;
   let w: Workspace;
   let props: Partial<ClusterProps>;
   const ids = (): readonly string[] => [...cloud.cluster.machines.living.keys()];
   beforeAll(async () => {
     const port = await freePort();
-    cloud = await standInCloud({ port });
+    cloud = await fakeLocalCloud({ port });
     w = await workspace({ provider: cloud.provider });
     props = { iaas: { local: { publishedPort: port } } };
     write(w, props, literal, "one");
@@ -156,7 +156,7 @@ function newCluster(port: number): Readonly<Record<string, unknown>> {
 
 it("creates a cluster in which every permitted field is unknown at plan, and keeps its machines when they are unknown again", async () => {
   const port = await freePort();
-  const cloud = await standInCloud({ port });
+  const cloud = await fakeLocalCloud({ port });
   const w = await workspace({ provider: cloud.provider });
   const input = newCluster(port);
   const writeLate = (isLate: (path: Path) => boolean): void => {

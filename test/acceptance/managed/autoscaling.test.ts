@@ -11,7 +11,7 @@ import { issueClient } from "../../../provider/clients/pki/issue.js";
 import { Clouds } from "../../../provider/manager/autoscaling/clouds.js";
 import { autoscalerHandlers } from "../../../provider/manager/autoscaling/groups.js";
 import { Reconciler } from "../../../provider/manager/autoscaling/reconciler.js";
-import { bootDocument, type StandInCloud } from "../../support/fakes/kube/cloud.js";
+import { bootDocument, type FakeLocalCloud } from "../../support/fakes/kube/cloud.js";
 import { fullSynth, type Program } from "../../support/fixtures/full-synth.js";
 import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { blocks, managed } from "./fixture.js";
@@ -20,7 +20,7 @@ const web = { scaling_config: { desired_size: 1, max_size: 4 }, autoscaling: { e
 const poolSecret = { collection: "api/v1/secrets", apiVersion: "v1", kind: "Secret", namespace: "honest-paas-pools", name: "web" };
 
 /** Lets the manager create machines as if the autoscaler had asked for them. */
-async function scaleUp({ cluster, elastic }: StandInCloud, delta: number): Promise<void> {
+async function scaleUp({ cluster, elastic }: FakeLocalCloud, delta: number): Promise<void> {
   const client = connect(cluster.access, { issue: issueClient });
   const log = (): void => undefined;
   const reconciler = new Reconciler({ client, clock: systemClock, log }, new Clouds(() => elastic));

@@ -119,7 +119,7 @@ describe("a result that Terraform never stored", () => {
     await m.w.destroy();
     expect(existsSync(notes)).toBe(false);
     writeFileSync(notes, old);
-    // the stand-in serves the authorities of its first cluster only: the second one's API is not believed
+    // the fake serves the authorities of its first cluster only: the second one's API is not believed
     m.want({ cluster: { timeouts: { create: "6s" } } });
     const { stdout } = await m.w.attempt(["apply", "-no-color", "-auto-approve", "-input=false"]);
     expect(stdout).not.toContain("An earlier apply was interrupted");

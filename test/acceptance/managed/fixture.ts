@@ -1,6 +1,6 @@
 // honest_cluster and groups under a real terraform, over a cluster that stands in.
 import { join } from "node:path";
-import { type StandInCloud, standInCloud } from "../../support/fakes/kube/cloud.js";
+import { type FakeLocalCloud, fakeLocalCloud } from "../../support/fakes/kube/cloud.js";
 import type { Timing } from "../../support/fakes/kube/machines.js";
 import { freePort } from "../../support/harness/free-port.js";
 import { type PlanJson, type StateResource, type Workspace, type WorkspaceOptions, workspace } from "../../support/programs/terraform.js";
@@ -11,7 +11,7 @@ export interface Wanted {
   readonly groups?: Readonly<Record<string, object>>;
 }
 export interface Managed {
-  readonly cloud: StandInCloud;
+  readonly cloud: FakeLocalCloud;
   readonly w: Workspace;
   /** The port that the load balancer publishes. */
   readonly port: number;
@@ -41,7 +41,7 @@ export async function managed(
 ): Promise<Managed> {
   const { timing, ...engine } = options;
   const port = await freePort();
-  const cloud = await standInCloud({ port, ...(timing ? { timing } : {}) });
+  const cloud = await fakeLocalCloud({ port, ...(timing ? { timing } : {}) });
   const w = await workspace({ provider: cloud.provider, ...engine });
   // the provider lives in this process: its files belong below the workspace, as they would with terraform's folder
   process.env.TF_DATA_DIR = join(w.dir, ".terraform");

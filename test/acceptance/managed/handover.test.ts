@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import type { Io } from "../../../provider/cli/command.js";
 import { commands } from "../../../provider/cli/commands.js";
 import { main } from "../../../provider/cli/main.js";
-import { standInCloud } from "../../support/fakes/kube/cloud.js";
+import { fakeLocalCloud } from "../../support/fakes/kube/cloud.js";
 import { fullSynth, type Program } from "../../support/fixtures/full-synth.js";
 import { freePort } from "../../support/harness/free-port.js";
 import { openTofu } from "../../support/programs/open-tofu.js";
@@ -43,7 +43,7 @@ const at = (w: Workspace): Workspace => {
 
 async function start(engine: { readonly engine?: "terraform" | "tofu"; readonly program?: string } = {}) {
   const port = await freePort();
-  const cloud = await standInCloud({ port });
+  const cloud = await fakeLocalCloud({ port });
   open.push(() => cloud.close());
   const folder = async (): Promise<Workspace> => {
     const w = await workspace({ provider: cloud.provider, ...engine });

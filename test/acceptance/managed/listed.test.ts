@@ -1,4 +1,4 @@
-// What a plan lists is what its apply does: `blocks` and `steps` against what the machines of the stand-in have seen, and the
+// What a plan lists is what its apply does: `blocks` and `steps` against what the machines of the fake have seen, and the
 // events that the cluster keeps of it.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { PlanJson } from "../../support/programs/terraform.js";

@@ -8,8 +8,8 @@ import { type StartPlugin, startInstalled } from "../../../provider/resources/co
 import { createVendorFactory } from "../../../provider/resources/composite/session.js";
 import { honestNodeGroup } from "../../../provider/resources/node-group/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { standInHcloud } from "../../support/fakes/providers/hcloud.js";
-import { standInHonest } from "../../support/fakes/providers/honest.js";
+import { fakeHcloud } from "../../support/fakes/providers/hcloud.js";
+import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { inProcessVendor } from "../../support/fakes/providers/in-process-vendor.js";
 import { type Workspace, workspace } from "../../support/programs/terraform.js";
 import { blocks } from "./fixture.js";
@@ -57,10 +57,10 @@ const configuration = ({ cluster = {}, group = {} }: Wanted = {}) => ({
 
 async function start(given?: StartPlugin) {
   const events: string[] = [];
-  const vendor = standInHcloud((event, { name, id }: ObjectValue) => {
+  const vendor = fakeHcloud((event, { name, id }: ObjectValue) => {
     events.push(`${event} ${String(name ?? id).replace(/(-\d+)-[0-9a-f]{5}$/, "$1")}`);
   });
-  const { provider } = await standInHonest();
+  const { provider } = await fakeHonest();
   const own = provider.resources.filter(({ name }) => !["honest_cluster", "honest_node_group"].includes(name));
   const starts: string[] = [];
   const inProcess: StartPlugin = async ({ source, versions }, log) => {
@@ -69,8 +69,10 @@ async function start(given?: StartPlugin) {
     const plugin = inProcessVendor(vendor.provider, log);
     return { ...plugin, readData: async () => ({ state: {}, private: new Uint8Array(), diagnostics: [] }) };
   };
-  const makers = createVendorFactory(own, given ?? inProcess);
-  const w = await workspace({ provider: { ...provider, resources: [...own, honestCluster(makers), honestNodeGroup(makers)] } });
+  const vendorFactory = createVendorFactory(own, given ?? inProcess);
+  const w = await workspace({
+    provider: { ...provider, resources: [...own, honestCluster(vendorFactory), honestNodeGroup(vendorFactory)] },
+  });
   process.env.TF_DATA_DIR = join(w.dir, ".terraform");
   open.push(w);
   const want = (wanted?: Wanted) => w.write({ "main.tf.json": configuration(wanted) });
@@ -161,7 +163,7 @@ describe("a managed cluster on Hetzner Cloud", () => {
 
   it("keeps everything in the state when the cloud's provider is unavailable, and says why", async () => {
     let missing = false;
-    const vendor = standInHcloud();
+    const vendor = fakeHcloud();
     const { w } = await start(async (_, log) => {
       if (missing) return startInstalled({ source: "hetznercloud/hcloud", versions: { from: "1.68.0", below: "2.0.0" } }, log);
       const plugin = inProcessVendor(vendor.provider, log);

@@ -3,7 +3,7 @@
 import type { ClusterProps } from "../../../constructs/index.js";
 import type { NodeGroupProps } from "../../../constructs/spec/gen/spec.js";
 import type { Provider } from "../../../provider/terraform/framework/resource.js";
-import { type StandInCloud, standInCloud } from "../../support/fakes/kube/cloud.js";
+import { type FakeLocalCloud, fakeLocalCloud } from "../../support/fakes/kube/cloud.js";
 import type { Timing } from "../../support/fakes/kube/machines.js";
 import { synth } from "../../support/fixtures/synth.js";
 import { freePort } from "../../support/harness/free-port.js";
@@ -20,7 +20,7 @@ export interface Wanted {
   readonly edit?: (json: Json) => void;
 }
 export interface Fixture {
-  readonly cloud: StandInCloud;
+  readonly cloud: FakeLocalCloud;
   readonly w: Workspace;
   /** The port that the load balancer publishes. */
   readonly port: number;
@@ -39,7 +39,7 @@ export interface FixtureOptions extends Pick<WorkspaceOptions, "engine" | "progr
 
 export async function fixture({ timing, around = (provider) => provider, ...engine }: FixtureOptions = {}): Promise<Fixture> {
   const port = await freePort();
-  const cloud = await standInCloud({ port, ...(timing ? { timing } : {}) });
+  const cloud = await fakeLocalCloud({ port, ...(timing ? { timing } : {}) });
   const w = await workspace({ provider: around(cloud.provider), ...engine });
   return {
     cloud,

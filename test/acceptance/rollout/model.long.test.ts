@@ -39,8 +39,8 @@ const step = fc.oneof(
 );
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 
-function simulate(size: number, steps: readonly Step[], seed: number, gate?: (input: PreflightInput) => PreflightVerdict): RollModel {
-  const model = new RollModel(names.slice(0, size), gate);
+function simulate(size: number, steps: readonly Step[], seed: number, preflight?: (input: PreflightInput) => PreflightVerdict): RollModel {
+  const model = new RollModel(names.slice(0, size), preflight);
   const who = (n: number): string => model.names[n % model.names.length] ?? "a";
   // a small generator of our own: the same seed gives the same order of steps
   let at = seed >>> 0;

@@ -5,7 +5,7 @@ import { unavailableSuite } from "./unavailable-suite.js";
 
 const { missing, path } = await openTofu();
 
-describe.skipIf(missing !== null)(`pace and gate, every case ${missing ?? ""}`, () => {
+describe.skipIf(missing !== null)(`rollout order and preflight checks, every case ${missing ?? ""}`, () => {
   suite({ engine: "tofu", program: path }, allCases);
 });
 

@@ -25,7 +25,7 @@ const rolled = async (s: Stage, from = 1): Promise<void> => {
   s.expectWhole();
 };
 
-export const paceCases: readonly Case[] = [
+export const orderCases: readonly Case[] = [
   {
     id: "1",
     title: "three are made; planned again: nothing",

@@ -25,7 +25,7 @@ const oneByOne = async (s: Stage): Promise<void> => {
   s.expectWhole();
 };
 
-export const gateCases: readonly Case[] = [
+export const preflightCases: readonly Case[] = [
   {
     id: "7a",
     title: "-replace of three machines in one apply: one after the other",

@@ -3,12 +3,12 @@ import { afterAll, describe, it } from "vitest";
 import type { Case } from "./case.js";
 import { diskCases } from "./disk-cases.js";
 import { memberCases } from "./member-cases.js";
-import { paceCases } from "./order-cases.js";
-import { gateCases } from "./preflight-cases.js";
+import { orderCases } from "./order-cases.js";
+import { preflightCases } from "./preflight-cases.js";
 import { Stage } from "./stage.js";
 
 /** In the order of their waits, so that two clusters do for all that share one. */
-export const allCases: readonly Case[] = [...paceCases, ...gateCases, ...diskCases, ...memberCases].sort(
+export const allCases: readonly Case[] = [...orderCases, ...preflightCases, ...diskCases, ...memberCases].sort(
   (a, b) => Number(a.wait === "short") - Number(b.wait === "short"),
 );
 

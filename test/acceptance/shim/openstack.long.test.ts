@@ -89,7 +89,7 @@ describe.skipIf(missing !== "")(`the OpenStack provider${missing}`, () => {
     return planned.plan;
   }
   const executor = (journal: Journal): Executor =>
-    createExecutor({ vendors: pool, journal, lookups, log: (_l, m) => logged.push(m), pace: { settleMs: 1500, pollMs: 50 } });
+    createExecutor({ vendors: pool, journal, lookups, log: (_l, m) => logged.push(m), timing: { settleMs: 1500, pollMs: 50 } });
 
   it("runs the whole lifecycle: create, read, store, no-op, update, replace, destroy", async () => {
     const journal = openJournal(join(dir, "j"));

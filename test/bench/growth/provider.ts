@@ -77,6 +77,9 @@ export async function providerWithoutMachines(nodes: Nodes): Promise<Provider> {
   const own = provider.resources
     .filter(({ name }) => name !== clusterType && name !== nodeGroupType)
     .map((one) => (one.name.startsWith("honest_local_") ? cloudResource(one) : readingFrom(withoutWaiting(one, nodes), nodes)));
-  const makers = createVendorFactory(own);
-  return { ...provider, resources: [...own, ...[honestCluster(makers), honestNodeGroup(makers)].map((one) => readingFrom(one, nodes))] };
+  const vendorFactory = createVendorFactory(own);
+  return {
+    ...provider,
+    resources: [...own, ...[honestCluster(vendorFactory), honestNodeGroup(vendorFactory)].map((one) => readingFrom(one, nodes))],
+  };
 }

@@ -44,14 +44,14 @@ async function provider(): Promise<Provider> {
   const real = await loadProvider();
   const own = real.resources.filter(({ name }) => !["honest_cluster", "honest_node_group"].includes(name)).map(shape);
   const settleMs = Number(process.env.HONEST_CHAOS_SETTLE_MS);
-  const makers = createVendorFactory(own, startInstalled, {
+  const vendorFactory = createVendorFactory(own, startInstalled, {
     settleMs,
     pollMs: 100,
     graceMs: 60_000,
     stopMs: 2000,
     ...(process.env.HONEST_CHAOS_GRACE_MS ? { graceMs: Number(process.env.HONEST_CHAOS_GRACE_MS) } : {}),
   });
-  return { ...real, resources: [honestCluster(makers), honestNodeGroup(makers), ...own] };
+  return { ...real, resources: [honestCluster(vendorFactory), honestNodeGroup(vendorFactory), ...own] };
 }
 
 const write = keepStdoutClean();

@@ -22,7 +22,7 @@ interface Recorded {
   /** Control plane nodes as its honest_node was told last. */
   members: readonly string[];
 }
-type Gate = (input: PreflightInput) => PreflightVerdict;
+type Preflight = (input: PreflightInput) => PreflightVerdict;
 /** Next number below n; the source of all that is random. */
 export type Chance = (n: number) => number;
 
@@ -40,7 +40,7 @@ export interface ApplyOptions {
   readonly faultAt: number;
 }
 
-type Step = "gate" | "retire" | "leave" | "destroy" | "create" | "join" | "gone";
+type Step = "preflight" | "retire" | "leave" | "destroy" | "create" | "join" | "gone";
 /** A machine that is made for the first time: nothing is a fake its way. */
 const fresh = {
   step: "create",
@@ -84,7 +84,7 @@ export class RollModel {
   readonly #down = new Set<string>();
   #ids = 0;
   #faults = 0;
-  #gate: Gate;
+  #preflight: Preflight;
 
   /** Control plane nodes by configuration. */
   names: readonly string[];
@@ -93,8 +93,8 @@ export class RollModel {
   /** Asked to leave for good while they were dead: another one takes them out when it may. */
   readonly #asked = new Set<string>();
 
-  constructor(names: readonly string[], gate: Gate = runPreflightChecks) {
-    this.#gate = gate;
+  constructor(names: readonly string[], preflight: Preflight = runPreflightChecks) {
+    this.#preflight = preflight;
     this.names = names;
     this.members = new Set(names);
     for (const name of names) {
@@ -218,7 +218,7 @@ export class RollModel {
     const roster = Object.fromEntries(this.names.map((name) => [name, this.wanted]));
     const leaving = [...this.state].filter(([name]) => !this.names.includes(name));
     const out = leaving.map(([name, { gen }]): Task => {
-      const task = { name, step: "gate" as const, wanted: "", plannedVmId: null, gen, markless: false, lost: lost.includes(name) };
+      const task = { name, step: "preflight" as const, wanted: "", plannedVmId: null, gen, markless: false, lost: lost.includes(name) };
       return { ...task, leaves: true, machineGone: false, passedAt: -1 };
     });
     const stay = this.names.flatMap((name): Task[] => {
@@ -246,7 +246,7 @@ export class RollModel {
       };
       const tainted = recorded.tainted;
       // Terraform plans a tainted honest_node as if it had no past, so the mark is lost with it
-      return [{ ...task, machineGone: gone && !tainted, step: halfWay && stays && !tainted ? "join" : "gate" }];
+      return [{ ...task, machineGone: gone && !tainted, step: halfWay && stays && !tainted ? "join" : "preflight" }];
     });
     return [...stay, ...out];
   }
@@ -273,8 +273,8 @@ export class RollModel {
     const { name } = task;
     const recorded = this.state.get(name);
     switch (task.step) {
-      case "gate": {
-        const verdict = this.#gate({
+      case "preflight": {
+        const verdict = this.#preflight({
           name,
           how: task.leaves ? "leave" : "replace",
           gen: task.gen,

@@ -2,7 +2,7 @@
 import { componentImages } from "../../../constructs/spec/component-images.js";
 
 export const sampleResource = "example.com/resource";
-/** The stand-in runtime appends its arguments to this file on the node. */
+/** The fake runtime appends its arguments to this file on the node. */
 export const runtimeLog = "/run/nvidia-runtime.log";
 
 const program = (name: string, body: string) => ({ path: `/usr/bin/${name}`, permissions: "0755", content: `#!/bin/sh\n${body}\n` });

@@ -39,8 +39,8 @@ export async function runs(node: string, unit: string): Promise<boolean> {
   return process.trim() !== "T";
 }
 
-/** Breaks it and waits until it is mended, reported and told as events. Milliseconds until it ran again. */
-export async function mended(cluster: ControlPlaneCluster, node: string, what: keyof typeof breakages): Promise<number> {
+/** Breaks it and waits until it is repaired, reported and told as events. Milliseconds until it ran again. */
+export async function repaired(cluster: ControlPlaneCluster, node: string, what: keyof typeof breakages): Promise<number> {
   const { unit, words, breakIt } = breakages[what];
   const before = (await cluster.events(node)).filter((event) => words.test(event.message)).length;
   await breakIt(node);
@@ -86,7 +86,7 @@ export function turnsIn(node: string, lines: readonly string[]): readonly Turn[]
   return turns;
 }
 
-/** Pairs of machines that were mended at the same moment. */
+/** Pairs of machines that were repaired at the same moment. */
 export const atOnce = (turns: readonly Turn[]): readonly (readonly [Turn, Turn])[] =>
   turns.flatMap((one, n) =>
     turns

@@ -1,4 +1,4 @@
-// A stand-in for an S3 server: objects in memory, and whatever refusal a test wants. What real ones check, the signature, is
+// A fake for an S3 server: objects in memory, and whatever refusal a test wants. What real ones check, the signature, is
 // tested by the manual's examples and against a real server.
 import { createHash } from "node:crypto";
 import { createServer } from "node:http";
@@ -9,7 +9,7 @@ import { openWorld } from "../../harness/open-world.js";
 // The unit speaks HTTP.
 openWorld("sockets");
 
-export interface StandInS3 {
+export interface FakeS3 {
   readonly endpoint: string;
   readonly objects: Map<string, Buffer>;
   /** "GET /bucket?list-type=2", in order. */
@@ -29,44 +29,44 @@ export interface StandInS3 {
 
 const escapeXml = (text: string): string => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
 
-export async function standInS3(bucket: string): Promise<StandInS3> {
+export async function fakeS3(bucket: string): Promise<FakeS3> {
   const objects = new Map<string, Buffer>();
   const server = createServer((request, response) => {
     const url = new URL(request.url ?? "/", "http://s3");
     const path = decodeURIComponent(url.pathname);
-    standIn.asked.push(`${request.method} ${path}${url.search}`);
+    fake.asked.push(`${request.method} ${path}${url.search}`);
     const say = (status: number, text: string): void => void response.writeHead(status, { "content-type": "application/xml" }).end(text);
     const error = (status: number, code: string): void =>
       say(status, `<Error><Code>${code}</Code><Message>said by the server</Message></Error>`);
-    if (standIn.refusal) {
-      const { status, code, body, region } = standIn.refusal;
+    if (fake.refusal) {
+      const { status, code, body, region } = fake.refusal;
       if (region) response.setHeader("x-amz-bucket-region", region);
       return body === undefined ? error(status, code) : say(status, body);
     }
     const signed = request.headers.authorization?.includes(";x-amz-security-token") ? request.headers["x-amz-security-token"] : null;
-    if ((url.searchParams.get("X-Amz-Security-Token") ?? signed) !== standIn.token) return error(400, "InvalidToken");
+    if ((url.searchParams.get("X-Amz-Security-Token") ?? signed) !== fake.token) return error(400, "InvalidToken");
     const [, name, ...rest] = path.split("/");
     if (name !== bucket) return error(404, "NoSuchBucket");
     if (rest.length === 0) {
       const prefix = url.searchParams.get("prefix") ?? "";
       const after = url.searchParams.get("continuation-token") ?? "";
       const keys = [...objects.keys()].filter((key) => key.startsWith(prefix) && key > after).sort();
-      const page = keys.slice(0, standIn.page);
+      const page = keys.slice(0, fake.page);
       const more = keys.length > page.length ? `<NextContinuationToken>${escapeXml(page.at(-1) ?? "")}</NextContinuationToken>` : "";
       const entries = page.map((key) => `<Contents><Key>${escapeXml(key)}</Key><Size>1</Size></Contents>`).join("");
       return say(200, `<ListBucketResult xmlns="http://s3.amazonaws.com/doc/2006-03-01/">${entries}${more}</ListBucketResult>`);
     }
     const found = objects.get(rest.join("/"));
     if (!found) return error(404, "NoSuchKey");
-    const from = standIn.ranges ? Number(/^bytes=(\d+)-$/.exec(request.headers.range ?? "")?.[1] ?? 0) : 0;
+    const from = fake.ranges ? Number(/^bytes=(\d+)-$/.exec(request.headers.range ?? "")?.[1] ?? 0) : 0;
     const range = from > 0 ? { "content-range": `bytes ${from}-${found.length - 1}/${found.length}` } : {};
     const bytes = found.subarray(from);
     response.writeHead(from > 0 ? 206 : 200, { "content-length": bytes.length, ...range });
-    if (standIn.cut === null || bytes.length <= standIn.cut) return void response.end(bytes);
-    response.write(bytes.subarray(0, standIn.cut), () => request.socket.destroy());
+    if (fake.cut === null || bytes.length <= fake.cut) return void response.end(bytes);
+    response.write(bytes.subarray(0, fake.cut), () => request.socket.destroy());
   });
   await new Promise<void>((listening) => server.listen(0, "127.0.0.1", listening));
-  const standIn: StandInS3 = {
+  const fake: FakeS3 = {
     endpoint: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     objects,
     asked: [],
@@ -80,14 +80,14 @@ export async function standInS3(bucket: string): Promise<StandInS3> {
       return new Promise((closed) => server.close(() => closed()));
     },
   };
-  return standIn;
+  return fake;
 }
 
 export const sha256 = (data: Buffer): string => createHash("sha256").update(data).digest("hex");
 
 /** Puts a whole snapshot there, as an agent does. `over` changes what stands in the proof, `sealedProof` only what is sealed. */
 export function putSnapshot(
-  s3: StandInS3,
+  s3: FakeS3,
   below: string,
   id: string,
   passphrase: string,

@@ -1,4 +1,4 @@
-// Certificates for stand-ins on loopback: a CA, a server for 127.0.0.1, clients.
+// Certificates for fakes on loopback: a CA, a server for 127.0.0.1, clients.
 import "reflect-metadata";
 import { createPrivateKey, webcrypto } from "node:crypto";
 import * as x509 from "@peculiar/x509";

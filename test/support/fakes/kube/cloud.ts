@@ -12,7 +12,7 @@ import { diskIsGone, machineIsGone } from "../../../../provider/resources/shared
 import type { Provider, Resource } from "../../../../provider/terraform/framework/resource.js";
 import { isUnknown, type ObjectValue, unknown } from "../../../../provider/terraform/framework/value.js";
 import { FakeCloud } from "../../autoscaling/fake-cloud.js";
-import { createStandIn, type StandIn } from "./cluster.js";
+import { createFakeCluster, type FakeCluster } from "./cluster.js";
 import type { Machine, Timing } from "./machines.js";
 
 export interface BootDocument {
@@ -25,9 +25,9 @@ export interface BootDocument {
   readonly restore?: { readonly url: string };
 }
 
-export interface StandInCloud {
+export interface FakeLocalCloud {
   readonly provider: Provider;
-  readonly cluster: StandIn;
+  readonly cluster: FakeCluster;
   /** The machines of every honest_machine_pool. They do not boot. */
   readonly elastic: FakeCloud;
   /** Machines of these names (workers: first part) never come up. */
@@ -49,8 +49,8 @@ export interface CloudOptions {
   readonly timing?: Partial<Timing>;
 }
 
-export async function standInCloud(options: CloudOptions): Promise<StandInCloud> {
-  const cluster = createStandIn({ founders: [], ...(options.timing ? { timing: options.timing } : {}) });
+export async function fakeLocalCloud(options: CloudOptions): Promise<FakeLocalCloud> {
+  const cluster = createFakeCluster({ initialMembers: [], ...(options.timing ? { timing: options.timing } : {}) });
   const elastic = new FakeCloud(systemClock);
   const broken = new Set<string>();
   const objects = new Map<string, string>();
@@ -74,7 +74,7 @@ export async function standInCloud(options: CloudOptions): Promise<StandInCloud>
     },
     async read({ state }, context) {
       if (objects.has(String(state.id))) return { state };
-      if (real.name === "honest_local_disk" && !standIn.speechless) diskIsGone(context, String(state.device_id));
+      if (real.name === "honest_local_disk" && !localCloud.speechless) diskIsGone(context, String(state.device_id));
       return { state: null };
     },
     update: async ({ planned, prior }) => ({ state: { ...planned, id: prior?.id ?? null, ...extra(planned, String(prior?.id)) } }),
@@ -119,7 +119,7 @@ export async function standInCloud(options: CloudOptions): Promise<StandInCloud>
         authority: document.pki.ca_cert ?? "",
         number: document.etcd?.number ?? 0,
         ...(document.etcd ? { disk: diskOf(document.etcd.disk) } : {}),
-        restores: document.restore !== undefined && !standIn.stuck,
+        restores: document.restore !== undefined && !localCloud.stuck,
       });
       return { state: { ...planned, id: made.id, ip_address: planned.address ?? `10.98.0.${128 + (++count % 120)}`, running: true } };
     },
@@ -127,7 +127,7 @@ export async function standInCloud(options: CloudOptions): Promise<StandInCloud>
       const id = String(state.id);
       if (off.has(id)) return { state: { ...state, running: false } };
       if (cluster.machines.living.has(id)) return { state };
-      if (!standIn.speechless) machineIsGone(context, id);
+      if (!localCloud.speechless) machineIsGone(context, id);
       return { state: null };
     },
     async update({ planned }) {
@@ -147,7 +147,7 @@ export async function standInCloud(options: CloudOptions): Promise<StandInCloud>
   const diskOf = (link: string): string | null => [...objects.keys()].find((id) => link === `honest-${id}`) ?? null;
 
   const real = await loadProvider();
-  const standIns: Readonly<Record<string, (r: Resource) => Resource>> = {
+  const fakes: Readonly<Record<string, (r: Resource) => Resource>> = {
     honest_local_network: (r) => simple(r, "net", () => ({ gateway: "10.98.0.1" })),
     honest_local_disk: (r) => simple(r, "disk", (_, id) => ({ device_id: `/dev/disk/by-id/honest-${id}` })),
     honest_local_balancer: (r) =>
@@ -169,8 +169,8 @@ export async function standInCloud(options: CloudOptions): Promise<StandInCloud>
       delete: async () => ({ state: null }),
     }),
   };
-  const standIn: StandInCloud = {
-    provider: { ...real, resources: managedOver(real.resources.map((r) => standIns[r.name]?.(r) ?? r)) },
+  const localCloud: FakeLocalCloud = {
+    provider: { ...real, resources: managedOver(real.resources.map((r) => fakes[r.name]?.(r) ?? r)) },
     cluster,
     elastic,
     broken,
@@ -185,17 +185,17 @@ export async function standInCloud(options: CloudOptions): Promise<StandInCloud>
     },
     close: () => cluster.close(),
   };
-  return standIn;
+  return localCloud;
 }
 
-/** The managed resources make what the stand-in makes. */
+/** The managed resources make what the fake makes. */
 function managedOver(resources: readonly Resource[]): readonly Resource[] {
-  const managed: Readonly<Record<string, (makers: VendorFactory) => Resource>> = {
+  const managed: Readonly<Record<string, (vendorFactory: VendorFactory) => Resource>> = {
     honest_cluster: honestCluster,
     honest_node_group: honestNodeGroup,
   };
-  const makers = createVendorFactory(resources.filter(({ name }) => managed[name] === undefined));
-  return resources.map((resource) => managed[resource.name]?.(makers) ?? resource);
+  const vendorFactory = createVendorFactory(resources.filter(({ name }) => managed[name] === undefined));
+  return resources.map((resource) => managed[resource.name]?.(vendorFactory) ?? resource);
 }
 
 /** Schema and name of the real one, and tags as most clouds have them, changed in place; its behaviour is replaced whole. */

@@ -1,4 +1,4 @@
-// A stand-in for a Kubernetes cluster: HTTPS on loopback with mutual TLS, objects in memory, machines that are started and
+// A fake for a Kubernetes cluster: HTTPS on loopback with mutual TLS, objects in memory, machines that are started and
 // stopped by the test and report like ours. Honest where the provider looks: paths, status codes, conflicts, apply and
 // prune, evictions and budgets, an API that is up only while a majority of etcd lives.
 
@@ -19,12 +19,12 @@ openWorld("sockets");
 
 const end = "-----END CERTIFICATE-----\n";
 
-export interface StandInOptions {
+export interface FakeClusterOptions {
   /** Names of the control planes that the cluster is born with. None: the API is up at once, without nodes. */
-  readonly founders?: readonly string[];
+  readonly initialMembers?: readonly string[];
   readonly timing?: Partial<Timing>;
 }
-export interface StandIn {
+export interface FakeCluster {
   /** Once it serves. */
   access: Access;
   readonly machines: Machines;
@@ -54,21 +54,21 @@ export interface Served {
 }
 
 /** With CAs of its own, at once. */
-export async function standInCluster(options: StandInOptions = {}): Promise<StandIn> {
+export async function fakeCluster(options: FakeClusterOptions = {}): Promise<FakeCluster> {
   const [ca, clientCa] = await Promise.all([createCa("stand-in"), createCa("stand-in clients")]);
-  const standIn = createStandIn(options);
-  await standIn.serve({ ca, clientCa });
-  return standIn;
+  const fake = createFakeCluster(options);
+  await fake.serve({ ca, clientCa });
+  return fake;
 }
 
 /** Answers nothing before `serve`. */
-export function createStandIn(options: StandInOptions = {}): StandIn {
+export function createFakeCluster(options: FakeClusterOptions = {}): FakeCluster {
   const store = new Store();
-  const machines = new Machines(store, options.founders ?? [], { bootMs: 20, lingerMs: 300, ...options.timing });
+  const machines = new Machines(store, options.initialMembers ?? [], { bootMs: 20, lingerMs: 300, ...options.timing });
   const workloads = new Workloads(store);
   store.put({ collection: "api/v1/namespaces", apiVersion: "v1", kind: "Namespace", name: "kube-system" }, { metadata: {} });
-  const always = options.founders === undefined;
-  const up = (): boolean => standIn.reachable && (always || machines.apiUp(Date.now()));
+  const always = options.initialMembers === undefined;
+  const up = (): boolean => fake.reachable && (always || machines.apiUp(Date.now()));
   const sockets = new Set<Duplex>();
   let server: Server | undefined;
 
@@ -94,7 +94,7 @@ export function createStandIn(options: StandInOptions = {}): StandIn {
     listening.setSecureContext({ cert: leaf.cert + chain, key: leaf.key, ca: authorities.client_ca.trust });
   };
 
-  const standIn: StandIn = {
+  const fake: FakeCluster = {
     access: { endpoint: "", ca_bundle: "", client_ca_cert: "", client_ca_key: "" },
     machines,
     workloads,
@@ -119,9 +119,9 @@ export function createStandIn(options: StandInOptions = {}): StandIn {
             if (!up()) return request.socket.destroy();
             machines.tick(now);
             workloads.tick(now);
-            standIn.requests.push(`${request.method} ${request.url}`);
+            fake.requests.push(`${request.method} ${request.url}`);
             const reply = answer({ store, workloads }, request, text, now);
-            void follow(listening, ca).then(() => send(response, reply, new Date(now + standIn.aheadMs)));
+            void follow(listening, ca).then(() => send(response, reply, new Date(now + fake.aheadMs)));
           });
         },
       );
@@ -134,18 +134,18 @@ export function createStandIn(options: StandInOptions = {}): StandIn {
       await new Promise<void>((resolve) => listening.listen(port, "127.0.0.1", resolve));
       server = listening;
       const endpoint = `https://127.0.0.1:${(listening.address() as AddressInfo).port}`;
-      standIn.access = { endpoint, ca_bundle: ca.cert, client_ca_cert: clientCa.cert, client_ca_key: clientCa.key };
+      fake.access = { endpoint, ca_bundle: ca.cert, client_ca_cert: clientCa.cert, client_ca_key: clientCa.key };
     },
     async close() {
       for (const socket of sockets) socket.destroy();
       await new Promise<void>((resolve) => (server ? server.close(() => resolve()) : resolve()));
     },
   };
-  return standIn;
+  return fake;
 }
 
 export function answer(
-  { store, workloads }: Pick<StandIn, "store" | "workloads">,
+  { store, workloads }: Pick<FakeCluster, "store" | "workloads">,
   request: Pick<IncomingMessage, "url" | "method" | "headers">,
   text: string,
   now: number,

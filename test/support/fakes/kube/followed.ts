@@ -2,12 +2,12 @@
 // lifetime. Rollouts and preflight checks thus see the cloud's machines, and the test controls their health.
 
 import { bootDocument } from "./cloud.js";
-import { createStandIn, type StandIn } from "./cluster.js";
+import { createFakeCluster, type FakeCluster } from "./cluster.js";
 import type { Machine, Timing } from "./machines.js";
 
 export interface Agents {
   /** The one that is there: of other keys is another one, and the one before is gone with its disks. */
-  readonly cluster: StandIn;
+  readonly cluster: FakeCluster;
   /** Machines of these names (workers: first part) never come up. */
   readonly broken: Set<string>;
   close(): Promise<void>;
@@ -18,9 +18,9 @@ export interface Server {
   readonly userData: () => Promise<string | null>;
 }
 
-/** `port` is where the API of the stand-in cluster listens, on loopback; `running` is asked all the time. */
+/** `port` is where the API of the fake cluster listens, on loopback; `running` is asked all the time. */
 export function follow(running: () => Promise<readonly Server[]>, port: number, timing: Partial<Timing> = {}): Agents {
-  const another = (): StandIn => createStandIn({ founders: [], timing });
+  const another = (): FakeCluster => createFakeCluster({ initialMembers: [], timing });
   let cluster = another();
   const broken = new Set<string>();
   const known = new Set<string>();

@@ -94,14 +94,14 @@ export class Machines {
   constructor(
     private readonly store: Store,
     /** Names of the first control planes: the API comes up when all of them run. */
-    private founders: readonly string[],
+    private initialMembers: readonly string[],
     private readonly timing: Timing,
   ) {}
 
   /** What the boot documents of the first control planes say. */
   found(names: readonly string[]): void {
     this.members = names;
-    if (this.voters.size === 0) this.founders = names;
+    if (this.voters.size === 0) this.initialMembers = names;
   }
 
   start(options: MachineOptions): Machine {
@@ -173,8 +173,8 @@ export class Machines {
           this.hasData(m),
       );
     if (this.voters.size === 0) {
-      if (this.founders.length === 0 || !this.founders.every(up)) return false;
-      for (const name of this.founders) this.joins(name);
+      if (this.initialMembers.length === 0 || !this.initialMembers.every(up)) return false;
+      for (const name of this.initialMembers) this.joins(name);
     }
     return [...this.voters].filter(up).length > this.voters.size / 2;
   }

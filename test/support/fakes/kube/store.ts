@@ -1,4 +1,4 @@
-// Objects of a stand-in cluster: paths as in Kubernetes, versions, three kinds of patch. What a real API server does that
+// Objects of a fake cluster: paths as in Kubernetes, versions, three kinds of patch. What a real API server does that
 // nothing here relies on (managed fields of others, admission, validation) is left out.
 
 export interface StoredObject {

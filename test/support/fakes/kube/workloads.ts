@@ -1,4 +1,4 @@
-// Pods of a stand-in cluster: deployments that keep their number, evictions that honour budgets.
+// Pods of a fake cluster: deployments that keep their number, evictions that honour budgets.
 import { managerLabel, managerLeaseKey } from "../../../../provider/clients/kube/manager.js";
 import { type Reply, refusal, type Store, type StoredObject, type Target } from "./store.js";
 

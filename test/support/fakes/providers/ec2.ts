@@ -2,7 +2,7 @@
 // what EC2 gives to one only.
 import { isUnknown, type ObjectValue, type Value } from "../../../../provider/terraform/framework/value.js";
 import { type CloudName, type CloudSchema, cloudSchema } from "../../fixtures/cloud-schema.js";
-import { type StandIn, standInVendor, texts, type VendorRules } from "./from-schema.js";
+import { type FakeProvider, fakeCloudProvider, texts, type VendorRules } from "./from-schema.js";
 
 export const ec2Replace: NonNullable<VendorRules["replace"]> = {
   aws_vpc: ["cidr_block"],
@@ -119,8 +119,8 @@ function checksOfInterfaces({ source, resources }: CloudSchema): CloudSchema {
   return { source, resources: { ...resources, aws_instance: { attributes: { ...attributes, source_dest_check }, blocks } } };
 }
 
-export const standInEc2 = (cloud: CloudName & ("aws" | "k2"), seen?: VendorRules["seen"]): StandIn =>
-  standInVendor(checksOfInterfaces(cloudSchema(cloud)), {
+export const fakeEc2 = (cloud: CloudName & ("aws" | "k2"), seen?: VendorRules["seen"]): FakeProvider =>
+  fakeCloudProvider(checksOfInterfaces(cloudSchema(cloud)), {
     replace: ec2Replace,
     replacedBy,
     unique,

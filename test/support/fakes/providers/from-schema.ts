@@ -118,13 +118,13 @@ const wrong = (state: ObjectValue | null, summary: string, detail: string): Stat
   diagnostics: [vendorError(summary, detail)],
 });
 
-export interface StandIn {
+export interface FakeProvider {
   readonly provider: Provider;
   readonly world: World;
 }
 
-export const standInVendor = ({ resources }: CloudSchema, rules: VendorRules = {}): StandIn =>
-  standIn(
+export const fakeCloudProvider = ({ resources }: CloudSchema, rules: VendorRules = {}): FakeProvider =>
+  fakeProvider(
     Object.entries(resources).map(([name, of]) => ({
       name,
       schema: {
@@ -137,7 +137,7 @@ export const standInVendor = ({ resources }: CloudSchema, rules: VendorRules = {
   );
 
 /** The same of schemas of our own framework: what the kit's resources look like, without what they do. */
-export function standIn(types: readonly { readonly name: string; readonly schema: Schema }[], rules: VendorRules = {}): StandIn {
+export function fakeProvider(types: readonly { readonly name: string; readonly schema: Schema }[], rules: VendorRules = {}): FakeProvider {
   const objects = new Map<string, Made>();
   let next = 0;
   const taken = (type: string, object: ObjectValue): string | null => {

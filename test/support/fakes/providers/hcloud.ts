@@ -6,7 +6,7 @@ import type { Attribute } from "../../../../provider/terraform/framework/schema.
 import { type CloudBlock, type CloudSchema, cloudSchema } from "../../fixtures/cloud-schema.js";
 import { vendorError } from "../../fixtures/vendor-diagnostic.js";
 import { withdrawnIn } from "../../hetzner/server-types.js";
-import { type StandIn, standInVendor, type VendorRules } from "./from-schema.js";
+import { type FakeProvider, fakeCloudProvider, type VendorRules } from "./from-schema.js";
 
 export const hcloudReplace: NonNullable<VendorRules["replace"]> = {
   hcloud_network: ["ip_range"],
@@ -33,7 +33,7 @@ const unique: NonNullable<VendorRules["unique"]> = {
 
 const isId = /(^|_)ids?$|^ipv[46]$/;
 
-/** Ids are numbers there; the stand-in gives words, by which it knows who uses whom. */
+/** Ids are numbers there; the fake gives words, by which it knows who uses whom. */
 function idsAsWords({ attributes, blocks }: CloudBlock): CloudBlock {
   const worded = Object.entries(attributes).map(([name, of]) => {
     if (!isId.test(name)) return [name, of] as const;
@@ -69,13 +69,13 @@ const refusing = (resource: Resource): Resource => ({
 
 const pollInterval: Attribute = { type: "string", optional: true, description: "Interval at which actions are polled." };
 
-export function standInHcloud(seen?: VendorRules["seen"]): StandIn {
+export function fakeHcloud(seen?: VendorRules["seen"]): FakeProvider {
   const { source, resources } = cloudSchema("hcloud");
   const schema: CloudSchema = {
     source,
     resources: Object.fromEntries(Object.entries(resources).map(([type, of]) => [type, idsAsWords(of)])),
   };
-  const { provider, world } = standInVendor(schema, { replace: hcloudReplace, unique, back, ...(seen ? { seen } : {}) });
+  const { provider, world } = fakeCloudProvider(schema, { replace: hcloudReplace, unique, back, ...(seen ? { seen } : {}) });
   const settings = { ...provider.schema, attributes: { poll_interval: pollInterval } };
   return { provider: { ...provider, schema: settings, resources: provider.resources.map(refusing) }, world };
 }

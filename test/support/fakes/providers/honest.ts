@@ -3,7 +3,7 @@
 import { revisionOf } from "../../../../constructs/blueprint/machine-spec.js";
 import { loadProvider } from "../../../../provider/provider.js";
 import { isUnknown, type ObjectValue } from "../../../../provider/terraform/framework/value.js";
-import { type StandIn, standIn, type VendorRules } from "./from-schema.js";
+import { type FakeProvider, fakeProvider, type VendorRules } from "./from-schema.js";
 
 /** honest_boot's plan: what a machine is made of. */
 export function boot(planned: ObjectValue): ObjectValue {
@@ -15,9 +15,9 @@ export function boot(planned: ObjectValue): ObjectValue {
   return { ...planned, instance_type, image, root_disk_gib, release, user_data, version: spec.version, pending: null } as ObjectValue;
 }
 
-export async function standInHonest(seen?: VendorRules["seen"]): Promise<StandIn> {
+export async function fakeHonest(seen?: VendorRules["seen"]): Promise<FakeProvider> {
   const { resources, schema } = await loadProvider();
-  const made = standIn(
+  const made = fakeProvider(
     resources.map(({ name, schema }) => ({ name, schema })),
     { plan: { honest_boot: boot }, ...(seen ? { seen } : {}) },
   );

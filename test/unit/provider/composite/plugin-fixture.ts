@@ -9,13 +9,13 @@ import type { Provider } from "../../../../provider/terraform/framework/resource
 import type { Found } from "../../../../provider/terraform/shim/instance-types.js";
 import { type Vendor, VendorLost } from "../../../../provider/terraform/shim/vendor.js";
 import { createVendorPool } from "../../../../provider/terraform/shim/vendor-pool.js";
-import { type StandIn, standIn } from "../../../support/fakes/providers/from-schema.js";
+import { type FakeProvider, fakeProvider } from "../../../support/fakes/providers/from-schema.js";
 import { inProcessVendor } from "../../../support/fakes/providers/in-process-vendor.js";
 import { forgetfulJournal, toy as schema } from "../../../support/fakes/providers/toy-vendor.js";
 import { testClock } from "../../../support/harness/clock.js";
 
 export const quiet = () => undefined;
-export let cloud: StandIn;
+export let cloud: FakeProvider;
 export let events: string[];
 /** Creates of these names reach the cloud and lose their answer. */
 export let losing: Set<string>;
@@ -27,7 +27,7 @@ beforeEach(() => {
   losing = new Set();
   given.found = () => ({ kind: "none" });
   given.journal = forgetfulJournal();
-  cloud = standIn(
+  cloud = fakeProvider(
     ["toy_net", "toy_machine"].map((name) => ({ name, schema })),
     {
       seen: (event, { name }) => void events.push(`${event} ${String(name).replace(/-[0-9a-f]{5}$/, "-xxxxx")}`),
@@ -51,7 +51,7 @@ export function plugin(start?: () => Promise<Vendor>, over: Partial<PluginOption
     };
   };
   const vendors = createVendorPool(start ?? usual, (vendor) => vendor.configure({}));
-  const pace = { settleMs: 0, pollMs: 1, readyMs: 100 };
+  const timing = { settleMs: 0, pollMs: 1, readyMs: 100 };
   return pluginVendor({
     vendors,
     journal: async () => given.journal,
@@ -60,7 +60,7 @@ export function plugin(start?: () => Promise<Vendor>, over: Partial<PluginOption
     noted: () => new Map(),
     log: quiet,
     signal,
-    pace,
+    timing,
     ...over,
   });
 }

@@ -10,9 +10,9 @@ import { getText } from "../../../../../provider/clients/s3/s3.js";
 import { probeEndpoint } from "../../../../../provider/cluster/health/diagnosis/handshake.js";
 import { servedCertificates } from "../../../../../provider/cluster/health/status/served.js";
 import { servesClusterCertificate } from "../../../../../provider/resources/pki/bootstrap.js";
-import { standInS3 } from "../../../../support/fakes/clouds/s3.js";
+import { fakeS3 } from "../../../../support/fakes/clouds/s3.js";
 import { createCa, createServer as issueServer, issueTestClient } from "../../../../support/fakes/kube/certificates.js";
-import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { type FakeCluster, fakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { type LoopbackProxy, loopbackProxy } from "../../../../support/programs/loopback-proxy.js";
 
 const name = "api.demo.honest.internal";
@@ -29,9 +29,9 @@ afterEach(async () => {
 });
 
 describe("the Kubernetes API", () => {
-  let cluster: StandIn;
+  let cluster: FakeCluster;
   beforeEach(async () => {
-    cluster = await standInCluster();
+    cluster = await fakeCluster();
     return () => cluster.close();
   });
   const get = async (access: object = { endpoint: named(cluster.access.endpoint) }) => {
@@ -102,7 +102,7 @@ describe("S3", () => {
   });
 
   it("is forwarded over HTTP", async () => {
-    const s3 = await standInS3("b");
+    const s3 = await fakeS3("b");
     onTestFinished(() => s3.close());
     s3.objects.set("k", Buffer.from("hello"));
     expect(await read(named(s3.endpoint))).toBe("hello");

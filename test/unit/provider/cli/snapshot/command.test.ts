@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { commands } from "../../../../../provider/cli/commands.js";
 import { main } from "../../../../../provider/cli/main.js";
-import { putSnapshot, type StandInS3, standInS3 } from "../../../../support/fakes/clouds/s3.js";
+import { type FakeS3, fakeS3, putSnapshot } from "../../../../support/fakes/clouds/s3.js";
 
 // key derivation is slow on purpose
 vi.setConfig({ testTimeout: 90_000 });
@@ -12,13 +12,13 @@ const passphrase = "correct horse battery";
 const id = "20261130T120000Z-demo-cp-a";
 const below = "clusters/demo/u/";
 const keys = { HONEST_PAAS_S3_ACCESS_KEY_ID: "id", HONEST_PAAS_S3_SECRET_ACCESS_KEY: "secret", HONEST_PAAS_PASSPHRASE: passphrase };
-let s3: StandInS3;
+let s3: FakeS3;
 // what is left behind is looked for: others on this computer verify at the same time
 const temporary = mkdtempSync(join(tmpdir(), "snapshot-command-"));
 afterAll(() => rmSync(temporary, { recursive: true }));
 beforeEach(async () => {
   vi.stubEnv("TMPDIR", temporary);
-  s3 = await standInS3("b");
+  s3 = await fakeS3("b");
 });
 afterEach(() => {
   vi.unstubAllEnvs();

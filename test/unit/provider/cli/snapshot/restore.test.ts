@@ -7,7 +7,7 @@ import { UserError } from "../../../../../provider/base/user-error.js";
 import type { FlagValues, Io } from "../../../../../provider/cli/command.js";
 import { snapshotRestore } from "../../../../../provider/cli/snapshot/restore.js";
 import { nextNumber } from "../../../../../provider/cluster/backup/restore.js";
-import { putSnapshot, type StandInS3, sha256, standInS3 } from "../../../../support/fakes/clouds/s3.js";
+import { type FakeS3, fakeS3, putSnapshot, sha256 } from "../../../../support/fakes/clouds/s3.js";
 
 const folder = mkdtempSync(join(tmpdir(), "honest-restore-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -71,9 +71,9 @@ it.each([
 describe("of a target", () => {
   const id = "20261130T120000Z-demo-cp-a";
   const keys = { HONEST_PAAS_S3_ACCESS_KEY_ID: "id", HONEST_PAAS_S3_SECRET_ACCESS_KEY: "secret" };
-  let s3: StandInS3;
+  let s3: FakeS3;
   beforeEach(async () => {
-    s3 = await standInS3("b");
+    s3 = await fakeS3("b");
   });
   afterEach(() => s3.close());
   const flags = () => ({ endpoint: s3.endpoint, bucket: "b", prefix: "clusters", number: "2", hours: "1" });

@@ -2,10 +2,10 @@ import { beforeEach, expect, it } from "vitest";
 import { applySet } from "../../../../../provider/clients/kube/apply-set.js";
 import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
 import type { KubeObject } from "../../../../../provider/clients/kube/object.js";
-import type { StandIn } from "../../../../support/fakes/kube/cluster.js";
+import type { FakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { connectedCluster } from "../../../../support/fakes/kube/connected-cluster.js";
 
-let cluster: StandIn;
+let cluster: FakeCluster;
 let client: KubeClient;
 beforeEach(async () => {
   const made = await connectedCluster();

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { bootstrapTokenSecret, writeAddresses } from "../../../../../provider/clients/kube/bootstrap-tokens.js";
 import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
-import type { StandIn } from "../../../../support/fakes/kube/cluster.js";
+import type { FakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { connectedCluster } from "../../../../support/fakes/kube/connected-cluster.js";
 
 it("is a bootstrap token of an hour for one name and one machine", () => {
@@ -28,7 +28,7 @@ it("is a bootstrap token of an hour for one name and one machine", () => {
 });
 
 describe("addresses", () => {
-  let cluster: StandIn;
+  let cluster: FakeCluster;
   let client: KubeClient;
   beforeEach(async () => {
     const made = await connectedCluster();

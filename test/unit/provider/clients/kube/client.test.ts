@@ -3,11 +3,11 @@ import { connect, type KubeClient } from "../../../../../provider/clients/kube/c
 import { configMap, type KubeObject } from "../../../../../provider/clients/kube/object.js";
 import { readFacts } from "../../../../../provider/cluster/lifecycle/facts/read.js";
 import { createCa, issueTestClient } from "../../../../support/fakes/kube/certificates.js";
-import type { StandIn } from "../../../../support/fakes/kube/cluster.js";
+import type { FakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { connectedCluster } from "../../../../support/fakes/kube/connected-cluster.js";
 import { kubeNode } from "../../../../support/fixtures/kube-node.js";
 
-let cluster: StandIn;
+let cluster: FakeCluster;
 let client: KubeClient;
 
 beforeEach(async () => {

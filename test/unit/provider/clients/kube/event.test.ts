@@ -1,10 +1,10 @@
 import { beforeEach, expect, it } from "vitest";
 import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
 import { drainBlocked, recordNodeWarning } from "../../../../../provider/clients/kube/event.js";
-import type { StandIn } from "../../../../support/fakes/kube/cluster.js";
+import type { FakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { connectedCluster } from "../../../../support/fakes/kube/connected-cluster.js";
 
-let cluster: StandIn;
+let cluster: FakeCluster;
 let client: KubeClient;
 beforeEach(async () => {
   const made = await connectedCluster();

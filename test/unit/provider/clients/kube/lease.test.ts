@@ -1,10 +1,10 @@
 import { beforeEach, expect, it } from "vitest";
 import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
 import { freeLease, markDrained, readLease, takeLease } from "../../../../../provider/clients/kube/lease.js";
-import type { StandIn } from "../../../../support/fakes/kube/cluster.js";
+import type { FakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { connectedCluster } from "../../../../support/fakes/kube/connected-cluster.js";
 
-let cluster: StandIn;
+let cluster: FakeCluster;
 let client: KubeClient;
 beforeEach(async () => {
   const made = await connectedCluster();

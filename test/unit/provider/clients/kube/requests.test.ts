@@ -8,11 +8,11 @@ import {
   withdrawRequest,
   withdrawSnapshotRequest,
 } from "../../../../../provider/clients/kube/requests.js";
-import type { StandIn } from "../../../../support/fakes/kube/cluster.js";
+import type { FakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { connectedCluster } from "../../../../support/fakes/kube/connected-cluster.js";
 import { kubeNode } from "../../../../support/fixtures/kube-node.js";
 
-let cluster: StandIn;
+let cluster: FakeCluster;
 let client: KubeClient;
 beforeEach(async () => {
   const made = await connectedCluster();

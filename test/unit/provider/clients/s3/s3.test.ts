@@ -10,13 +10,13 @@ import {
   type S3Place,
   signedHeaders,
 } from "../../../../../provider/clients/s3/s3.js";
-import { type StandInS3, standInS3 } from "../../../../support/fakes/clouds/s3.js";
+import { type FakeS3, fakeS3 } from "../../../../support/fakes/clouds/s3.js";
 
-let s3: StandInS3;
+let s3: FakeS3;
 let place: S3Place;
 const signal = new AbortController().signal;
 beforeEach(async () => {
-  s3 = await standInS3("b");
+  s3 = await fakeS3("b");
   place = { endpoint: s3.endpoint, bucket: "b", region: "r", accessKeyId: "id", secretAccessKey: "secret", ca: null };
 });
 afterEach(() => s3.close());

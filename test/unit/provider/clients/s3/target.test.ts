@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { parseManifest, storedSnapshots, takenAt } from "../../../../../provider/clients/s3/target.js";
-import { putSnapshot, standInS3 } from "../../../../support/fakes/clouds/s3.js";
+import { fakeS3, putSnapshot } from "../../../../support/fakes/clouds/s3.js";
 
 // key derivation is slow on purpose
 vi.setConfig({ testTimeout: 90_000 });
@@ -51,7 +51,7 @@ it("rejects invalid JSON and accepts a complete manifest", () => {
 });
 
 it("finds what has a manifest, of all clusters below a prefix, oldest first", async () => {
-  const s3 = await standInS3("b");
+  const s3 = await fakeS3("b");
   const place = { endpoint: s3.endpoint, bucket: "b", region: "r", accessKeyId: "i", secretAccessKey: "s", ca: null };
   putSnapshot(s3, "p/two/v/", "20261130T130000Z-b", "a passphrase");
   putSnapshot(s3, "p/one/u/", id, "a passphrase");

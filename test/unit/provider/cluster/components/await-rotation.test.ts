@@ -4,7 +4,7 @@ import { awaitRotation } from "../../../../../provider/cluster/components/await-
 import { coreObjects } from "../../../../../provider/cluster/components/build.js";
 import { oldDocuments, trustLag } from "../../../../../provider/cluster/lifecycle/rollout/trust.js";
 import { issueTestClient } from "../../../../support/fakes/kube/certificates.js";
-import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { type FakeCluster, fakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { nodeFacts } from "../../../../support/fixtures/facts.js";
 import { testClock } from "../../../../support/harness/clock.js";
 
@@ -72,12 +72,12 @@ describe("who is behind", () => {
 });
 
 describe("the wait", () => {
-  let cluster: StandIn | undefined;
+  let cluster: FakeCluster | undefined;
   afterEach(async () => {
     await cluster?.close();
     cluster = undefined;
   });
-  const input = (rotation: string, { access }: StandIn) => ({
+  const input = (rotation: string, { access }: FakeCluster) => ({
     cluster: "demo",
     version: "1.36.3",
     uid: "u",
@@ -89,7 +89,7 @@ describe("the wait", () => {
     access,
   });
   const wait = async (seconds: number, said: object, notReporting: readonly string[] = [], rotates = false) => {
-    cluster = await standInCluster();
+    cluster = await fakeCluster();
     const status = { at: new Date().toISOString(), machine_id: "i-1" };
     const annotations = { "honest-paas.dev/status": JSON.stringify(status), "honest-paas.dev/trust": JSON.stringify(said) };
     const node = (name: string) => ({ collection: "api/v1/nodes", apiVersion: "v1", kind: "Node", name });

@@ -6,13 +6,13 @@ import { honestAdoption } from "../../../../../provider/resources/adoption/resou
 import { honestCluster } from "../../../../../provider/resources/cluster/resource.js";
 import { createVendorFactory } from "../../../../../provider/resources/composite/session.js";
 import { issueTestClient } from "../../../../support/fakes/kube/certificates.js";
-import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { type FakeCluster, fakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { testClock } from "../../../../support/harness/clock.js";
 
-let cluster: StandIn;
+let cluster: FakeCluster;
 beforeEach(async () => {
-  cluster = await standInCluster();
+  cluster = await fakeCluster();
   addNode("old", { [adoptedLabel]: "true" });
   cluster.workloads.pod("web", "old");
 });

@@ -47,11 +47,11 @@ describe("destroying a cluster", () => {
 
   it("deletes nothing when a provider is unavailable, and reports why", async () => {
     const cloud = fakeVendor();
-    const makers = () => (type: string) => {
+    const vendorFactory = () => (type: string) => {
       if (type === "other") throw new VendorProblem("It is not installed", "Run terraform init.");
       return cloud;
     };
-    const taken = await destroyAll(prior, kept, testContext(), 10_000, makers);
+    const taken = await destroyAll(prior, kept, testContext(), 10_000, vendorFactory);
     expect(taken.diagnostics.map(({ summary }) => summary)).toEqual(["It is not installed"]);
     expect(JSON.parse(taken.inventory ?? "null").objects).toEqual(objects);
     expect(cloud.calls).toEqual([]);

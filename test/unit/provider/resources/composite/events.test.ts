@@ -7,7 +7,7 @@ import { type Instance, InventoryWriter } from "../../../../../provider/composit
 import { apiOf, eventOf, eventWriter, waitingEvents } from "../../../../../provider/resources/composite/events.js";
 import { error } from "../../../../../provider/terraform/framework/diagnostic.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
-import type { StandIn } from "../../../../support/fakes/kube/cluster.js";
+import type { FakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { connectedCluster } from "../../../../support/fakes/kube/connected-cluster.js";
 import { blueprintOf } from "../../../../support/fixtures/blueprint.js";
 import { testContext } from "../../../../support/fixtures/context.js";
@@ -93,7 +93,7 @@ describe("a step of an apply, in words", () => {
 });
 
 describe("writing them", () => {
-  let cluster: StandIn;
+  let cluster: FakeCluster;
   let client: KubeClient;
   beforeEach(async () => {
     const made = await connectedCluster();

@@ -53,7 +53,7 @@ describe("a managed resource", () => {
       inputs: [],
       problems: () => [],
       plan: async ({ proposed }) => ({ planned: proposed }),
-      ask: () => ({
+      evaluate: () => ({
         wanted: { ...evaluateCluster(specOf()), resources, members: [], outside: () => undefined, known: true, key: "demo" },
         computed: (writer) => ({ endpoint: writer.names().join() }),
       }),

@@ -23,7 +23,7 @@ it("takes no account for a cluster's in which nothing of it is: that state came 
   const objects = { net: { current: { type: "thing", schema_version: 0, attributes, private: {}, dependencies: [] }, deposed: [] } };
   const state = { inventory: JSON.stringify({ serial: 1, objects }) };
   const cloud = fakeVendor();
-  const makers =
+  const vendorFactory =
     (credentials: string): VendorFactory =>
     (_, __, account) =>
     () => {
@@ -31,13 +31,13 @@ it("takes no account for a cluster's in which nothing of it is: that state came 
       return cloud;
     };
   const kept = { key: "demo", owner: { cluster: "demo", iaas: { openstack: {} }, group: null }, spec: null };
-  const wrong = await readWork(state, kept, testContext(), makers("theirs"));
+  const wrong = await readWork(state, kept, testContext(), vendorFactory("theirs"));
   expect(wrong.diagnostics.map(({ severity, summary }) => [severity, summary])).toEqual([
     ["error", "The credentials may belong to another account"],
   ]);
   expect(wrong.inventory).toBe(state.inventory);
   cloud.objects.set("n1", attributes);
-  const right = await readWork(state, kept, testContext(), makers("ours"));
+  const right = await readWork(state, kept, testContext(), vendorFactory("ours"));
   expect([right.diagnostics, JSON.parse(right.inventory).account]).toEqual([[], "ours"]);
 });
 

@@ -8,20 +8,20 @@ import { honestMove } from "../../../../../provider/resources/move/resource.js";
 import { fillDefaults } from "../../../../../provider/terraform/framework/plan.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
 import { connectTo } from "../../../../support/clusters/skew-watcher.js";
-import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { type FakeCluster, fakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { kubeNode } from "../../../../support/fixtures/kube-node.js";
 import { testClock } from "../../../../support/harness/clock.js";
 
 const namespace = "hcp-eu-demo";
-let api: StandIn;
+let api: FakeCluster;
 let client: KubeClient;
 /** What the agents do: whether a node connects, why the snapshot fails, and the last step that the new member reports. */
 let agents: { connects: boolean; snapshotProblem: string | null; step: string };
 let states: string[];
 
 beforeAll(async () => {
-  api = await standInCluster();
+  api = await fakeCluster();
   client = connectTo(api.access);
   await client.create({ apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
 });

@@ -6,16 +6,16 @@ import { readNode } from "../../../../../provider/resources/node/read.js";
 import { nodeInput } from "../../../../../provider/resources/node/schema.js";
 import { clusterClient } from "../../../../../provider/resources/shared/session.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
-import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { type FakeCluster, fakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { kubeNode } from "../../../../support/fixtures/kube-node.js";
 import { testClock } from "../../../../support/harness/clock.js";
 
-let cluster: StandIn;
+let cluster: FakeCluster;
 let state: ObjectValue;
 
 beforeEach(async () => {
-  cluster = await standInCluster();
+  cluster = await fakeCluster();
   state = {
     cluster: "demo",
     name: "demo-w-a-0",

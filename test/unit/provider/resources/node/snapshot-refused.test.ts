@@ -3,14 +3,14 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { writeMarker } from "../../../../../provider/clients/kube/marker.js";
 import { deleteNode } from "../../../../../provider/resources/node/delete.js";
 import { clusterClient } from "../../../../../provider/resources/shared/session.js";
-import { type StandIn, standInCluster } from "../../../../support/fakes/kube/cluster.js";
+import { type FakeCluster, fakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { kubeNode } from "../../../../support/fixtures/kube-node.js";
 
-let cluster: StandIn;
+let cluster: FakeCluster;
 
 beforeEach(async () => {
-  cluster = await standInCluster();
+  cluster = await fakeCluster();
   const client = clusterClient(testContext(), cluster.access);
   await writeMarker(client, { complete: true, tornDown: false, uid: "u", cni: "none" }, {});
   await client.close();

@@ -22,8 +22,8 @@ afterEach(() => rmSync(dir, { recursive: true }));
 async function made(cloud: LosingCloud, lookups: Lookups = cloud.lookups) {
   const vendor = await cloud.pool.get();
   const { plan } = await planObject(vendor, type, configOf(await vendor.schema(type), { name: "a" }).config, null);
-  const pace = { settleMs: 100, pollMs: 5 };
-  return createExecutor({ vendors: cloud.pool, journal, lookups, log: () => undefined, pace, clock: cloud.clock }).apply(
+  const timing = { settleMs: 100, pollMs: 5 };
+  return createExecutor({ vendors: cloud.pool, journal, lookups, log: () => undefined, timing, clock: cloud.clock }).apply(
     "machine.a",
     plan as ObjectPlan,
   );
@@ -42,7 +42,7 @@ it("keeps a lookup's marks, so that a run without a plan finds and reads the obj
   const cloud = losingCloud();
   const vendor = await cloud.pool.get();
   const { plan } = await planObject(vendor, type, configOf(await vendor.schema(type), { name: "a", size: 3 }).config, null);
-  const usual = { vendors: cloud.pool, log: () => undefined, pace: { settleMs: 1, pollMs: 1 } };
+  const usual = { vendors: cloud.pool, log: () => undefined, timing: { settleMs: 1, pollMs: 1 } };
   const lookups = { [type]: { marks: ["size"], find: async () => ({ kind: "none" }) as const } };
   await createExecutor({ ...usual, journal, lookups }).apply("route", plan as ObjectPlan);
   journal.close();

@@ -13,7 +13,7 @@ import { type LosingCloud, type Loss, lateMs, losingCloud } from "../../../../su
 
 const type = "toy_thing";
 const address = "machine.a";
-const pace = { settleMs: 4 * lateMs, pollMs: 5, readyMs: 500, graceMs: 300, stopMs: 200 };
+const timing = { settleMs: 4 * lateMs, pollMs: 5, readyMs: 500, graceMs: 300, stopMs: 200 };
 let dir = "";
 let journal: Journal;
 
@@ -24,7 +24,7 @@ beforeEach(() => {
 afterEach(() => rmSync(dir, { recursive: true }));
 
 const executor = (cloud: LosingCloud, lookups: Lookups = cloud.lookups): Executor =>
-  createExecutor({ vendors: cloud.pool, journal, lookups, log: () => undefined, pace, clock: cloud.clock });
+  createExecutor({ vendors: cloud.pool, journal, lookups, log: () => undefined, timing, clock: cloud.clock });
 
 async function plan(cloud: LosingCloud, args: { [name: string]: string | number }, prior: ObjectState | null = null): Promise<ObjectPlan> {
   const vendor = await cloud.pool.get();
@@ -158,7 +158,7 @@ describe("create", () => {
         refusedFor: (diagnostics) => /exists, (\S+)/.exec(diagnostics[0]?.summary ?? "")?.[1] ?? null,
       },
     };
-    const run = () => createExecutor({ vendors, journal, lookups, log: () => undefined, pace, clock: cloud.clock });
+    const run = () => createExecutor({ vendors, journal, lookups, log: () => undefined, timing, clock: cloud.clock });
     const first = await plan(cloud, { name: "a", note: "same" });
     cloud.losses.push("after", "before", "before", "before");
     await run().apply(address, first);
@@ -322,7 +322,14 @@ describe("stop", () => {
     };
     const vendors = { ...cloud.pool, get: async () => ({ ...(await cloud.pool.get()), stop }) };
     const logged: string[] = [];
-    const run = createExecutor({ vendors, journal, lookups: cloud.lookups, log: (_, text) => logged.push(text), pace, clock: cloud.clock });
+    const run = createExecutor({
+      vendors,
+      journal,
+      lookups: cloud.lookups,
+      log: (_, text) => logged.push(text),
+      timing,
+      clock: cloud.clock,
+    });
     const inFlight = run.apply(address, await plan(cloud, { name: "a" }));
     await new Promise((resolve) => setTimeout(resolve, 30));
     await run.drain();
@@ -353,7 +360,7 @@ it("terminates a hung plugin that ignores Stop, and finds the object that it cre
     },
   };
   const vendors = { ...cloud.pool, get: async () => (ended ? hanging : vendor) };
-  const run = createExecutor({ vendors, journal, lookups: cloud.lookups, log: () => undefined, pace, clock: cloud.clock });
+  const run = createExecutor({ vendors, journal, lookups: cloud.lookups, log: () => undefined, timing, clock: cloud.clock });
   const inFlight = run.apply(address, planned);
   await new Promise((resolve) => setTimeout(resolve, 30));
   await run.drain();

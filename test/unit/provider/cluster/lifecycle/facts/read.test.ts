@@ -93,7 +93,7 @@ describe("etcd", () => {
     const facts = read([cp("a", 3, all(false)), cp("b", age, all(true)), cp("c", 8, all(false))]);
     expect(facts.etcd.b).toBe("disputed");
     // and nobody else is taken down on it
-    const gate = {
+    const preflight = {
       name: "a",
       how: "replace",
       gen: "g",
@@ -105,7 +105,7 @@ describe("etcd", () => {
       lost: false,
     } as const;
     const nodes = Object.fromEntries(["a", "b", "c"].map((name) => [name, nodeFacts()]));
-    expect(runPreflightChecks({ ...gate, facts: { ...facts, complete: true, nodes } })).toMatchObject({ verdict: "wait", rule: "G5" });
+    expect(runPreflightChecks({ ...preflight, facts: { ...facts, complete: true, nodes } })).toMatchObject({ verdict: "wait", rule: "G5" });
   });
 
   it("believes one that is back when another has heard it", () => {

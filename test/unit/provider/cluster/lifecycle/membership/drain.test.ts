@@ -3,13 +3,13 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { connect, type KubeClient } from "../../../../../../provider/clients/kube/client.js";
 import { cordon, type DrainOptions, drain } from "../../../../../../provider/cluster/lifecycle/membership/drain.js";
 import { issueTestClient } from "../../../../../support/fakes/kube/certificates.js";
-import { type StandIn, standInCluster } from "../../../../../support/fakes/kube/cluster.js";
+import { type FakeCluster, fakeCluster } from "../../../../../support/fakes/kube/cluster.js";
 import { testClock } from "../../../../../support/harness/clock.js";
 
-let cluster: StandIn;
+let cluster: FakeCluster;
 let client: KubeClient;
 beforeEach(async () => {
-  cluster = await standInCluster();
+  cluster = await fakeCluster();
   client = connect(cluster.access, { issue: issueTestClient });
   for (const name of ["n1", "n2"])
     cluster.store.put({ collection: "api/v1/nodes", apiVersion: "v1", kind: "Node", name }, { metadata: {}, spec: {} });

@@ -3,16 +3,16 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { connect, type KubeClient } from "../../../../../../provider/clients/kube/client.js";
 import { awaitRotationSync } from "../../../../../../provider/cluster/lifecycle/membership/rotation-sync.js";
 import { issueTestClient } from "../../../../../support/fakes/kube/certificates.js";
-import { type StandIn, standInCluster } from "../../../../../support/fakes/kube/cluster.js";
+import { type FakeCluster, fakeCluster } from "../../../../../support/fakes/kube/cluster.js";
 import { kubeNode } from "../../../../../support/fixtures/kube-node.js";
 import { testClock } from "../../../../../support/harness/clock.js";
 
 const name = "demo-cp-c";
-let cluster: StandIn;
+let cluster: FakeCluster;
 let client: KubeClient;
 
 beforeEach(async () => {
-  cluster = await standInCluster();
+  cluster = await fakeCluster();
   client = connect(cluster.access, { issue: issueTestClient });
 });
 afterEach(async () => {
