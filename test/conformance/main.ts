@@ -15,7 +15,9 @@ import { runConformance } from "./run.js";
 const command: Command = {
   name: "conformance",
   summary: "Builds Kubernetes' conformance tests and their images, and runs them against a local cluster of three nodes.",
-  details: ["Needs Linux, root, Docker, Go and mmdebstrap. Exits with 0 if every selected test has passed. See docs/internals/conformance.md."],
+  details: [
+    "Needs Linux, root, Docker, Go and mmdebstrap. Exits with 0 if every selected test has passed. See docs/internals/conformance.md.",
+  ],
   flags,
   run(values, io) {
     const options = readOptions(values);

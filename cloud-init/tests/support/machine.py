@@ -32,7 +32,9 @@ def call(*argv, check=True, data=None, seconds=180):
 
 def base_image(suite):
     """The small test machine; the same that the engine's tests use. The first time it is built in a minute or two."""
-    ask = 'import("./test/support/clusters/base-image.ts").then(async (m) => console.log(await m.ensureTestBaseImage(%s)))' % json.dumps(suite)
+    ask = 'import("./test/support/clusters/base-image.ts").then(async (m) => console.log(await m.ensureTestBaseImage(%s)))' % json.dumps(
+        suite
+    )
     done = subprocess.run(["node", "--import", "tsx", "-e", ask], cwd=ROOT, capture_output=True, text=True, timeout=900)
     if done.returncode != 0:
         raise AssertionError("no test machine: " + done.stderr)
