@@ -85,15 +85,14 @@ export const check = (spec: ClusterSpec): readonly Problem[] => [
 ];
 
 export function warn(spec: ClusterSpec): readonly Problem[] {
-  const { external_gateway: got } = settings(spec);
-  if (got === null || spec.vpc_config.network_id === null) return [];
+  const { network_id: existing, endpoint_public_access: open } = spec.vpc_config;
+  if (existing === null) return [];
+  const unused = (field: "external_subnet" | "external_gateway", why: string): readonly Problem[] => {
+    const got = settings(spec)[field];
+    return got === null ? [] : [{ code: "field.unused", path: at(field), message: `has no effect: ${why}`, got, fix: "remove it" }];
+  };
   return [
-    {
-      code: "field.unused",
-      path: at("external_gateway"),
-      message: "has no effect: an existing VPC keeps its routes",
-      got,
-      fix: "remove it",
-    },
+    ...(open ? [] : unused("external_subnet", "an existing VPC keeps its egress, and the endpoint is private")),
+    ...unused("external_gateway", "an existing VPC keeps its routes"),
   ];
 }

@@ -32,6 +32,15 @@ it("warns that an existing VPC gets no route", () => {
   expect(betterKnown(spec, mapping)).toContainEqual(expect.objectContaining({ path: ["iaas", "kubevirt", "external_gateway"] }));
 });
 
+it.each([
+  [{ own: true }, true],
+  [{ own: true, public: true }, false],
+  [{ network: { egress: "none" } }, false],
+])("with %j, warns that the external subnet is unused: %s", (want, warns) => {
+  const { spec, mapping } = clusterOn("kubevirt", want);
+  expect(betterKnown(spec, mapping).some(({ path }) => path.at(-1) === "external_subnet")).toBe(warns);
+});
+
 it("keeps the gateway and all fixed addresses from workers", () => {
   const { blueprint } = clusterOn("kubevirt", { replicas: 5 });
   const last = blueprint.controlPlanes.at(-1)?.address;
