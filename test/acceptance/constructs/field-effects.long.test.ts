@@ -46,6 +46,8 @@ const coupled = [
   "control_plane.adopt.pki_folder",
   "vpc_config.endpoint_public_access",
   "backup.target.s3.instance_profile",
+  "audit.target.s3.instance_profile",
+  "control_plane.mode",
   "node_groups.web.node_repair_config.min_repair_wait_time_mins",
 ];
 

@@ -149,9 +149,9 @@ it("on the preview, a machine's revision follows the value of its image", async 
 /** Without the fields that only an existing cluster can have. */
 function newCluster(port: number): Readonly<Record<string, unknown>> {
   const { restore: _, upgrade_policy: __, certificates, iaas, ...input } = fullInput("local", false);
-  const { rotation: ___, ...rest } = certificates as Readonly<Record<string, unknown>>;
+  const { rotation: ___, service_account_rotation: ____, ...rest } = certificates as Readonly<Record<string, unknown>>;
   const { local } = iaas as { readonly local: object };
-  return { ...input, certificates: rest, iaas: { local: { ...local, published_port: port } } };
+  return { ...input, encryption_config: {}, certificates: rest, iaas: { local: { ...local, published_port: port } } };
 }
 
 it("creates a cluster in which every permitted field is unknown at plan, and keeps its machines when they are unknown again", async () => {

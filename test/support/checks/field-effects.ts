@@ -51,6 +51,17 @@ const required: Json = {
   restore: { number: 1, sha256: "a".repeat(64), url: "https://example.com/a", not_after: "2030-01-01T00:00:00Z" },
 };
 
+/** What turns a group of fields on, by the start of their paths. */
+const switches: Readonly<Record<string, readonly [path: string, value: unknown]>> = {
+  "audit.": ["enabled_cluster_log_types", ["audit"]],
+  "kubernetes_network_config.cni_": ["kubernetes_network_config.cni", "cilium"],
+};
+
+function switchedOn(input: Json, field: string): Json {
+  const [, change] = Object.entries(switches).find(([start]) => field.startsWith(start)) ?? [];
+  return change ? withValue(input, ...change) : input;
+}
+
 /** Values by the end of a field's path, where the schema's type does not give a valid one. */
 const samples = (cloud: CloudName, ca: string, zones: readonly string[]): Json => ({
   version: "1.35.4",
@@ -59,6 +70,8 @@ const samples = (cloud: CloudName, ca: string, zones: readonly string[]): Json =
   "component_versions.cni": "1.7.9",
   "component_versions.etcd": "3.6.99",
   "component_versions.kube_router": "2.5.9",
+  cni_version: "1.20.1",
+  cni_values: "debug: { enabled: true }",
   published_address: "0.0.0.0",
   published_port: 23_456,
   addon_version: "0.8.0",
@@ -184,8 +197,9 @@ export function effectsOn(cloud: CloudName, want: Want, ca: string): readonly (r
   return own.flatMap(([field, node]) => {
     const path = field.replace("subnets.x", `subnets.${zones[0]}`);
     const parent = Object.keys(required).find((one) => `${path}.`.startsWith(`${one}.`));
-    const input = parent ? withValue(base, parent, parent === "cloud_integration" ? integrationOn(cloud) : required[parent]) : base;
-    const before = parent ? outcome(input) : plain;
+    const on = switchedOn(base, field);
+    const input = parent ? withValue(on, parent, parent === "cloud_integration" ? integrationOn(cloud) : required[parent]) : on;
+    const before = input === base ? plain : outcome(input);
     if (!before) return [[field, "is rejected"] as const];
     const now = valueAt(before.spec, path);
     const values = othersOf(field, node, now, given).filter((value) => JSON.stringify(value) !== JSON.stringify(now));
