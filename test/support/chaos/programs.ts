@@ -53,7 +53,7 @@ export async function chaosPrograms(): Promise<Programs> {
   const root = mkdtempSync(join(tmpdir(), "hp-chaos-"));
   const mirror = join(root, "mirror");
   const vendor = await program(mirror, requiredProviders.openstack.source, "3.4.0", "slow-vendor-main.ts");
-  for (const name of ["openstack.json", "more/openstack.json"]) cpSync(join(support, "schemas", name), join(vendor, "lib/schemas", name));
+  for (const name of ["openstack.json", "more/openstack.json"]) cpSync(join(support, "schemas", name), join(vendor, "schemas", name));
   await program(mirror, requiredProviders.honest.source, "0.1.0", "provider-main.ts");
   const template = join(root, "template");
   mkdirSync(template);
