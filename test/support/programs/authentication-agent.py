@@ -8,7 +8,7 @@ import sys
 import time
 from pathlib import Path
 
-source = Path(__file__).resolve().parents[2] / "cloud-init"
+source = Path(__file__).resolve().parents[3] / "cloud-init"
 sys.path[:0] = [str(source), str(source / "honest_agent")]
 import api  # noqa: E402
 import authentication  # noqa: E402
