@@ -2,6 +2,7 @@
 // clock, and the leader stops well before that if it cannot renew. resourceVersion decides between candidates.
 import type { Clock } from "../base/clock.js";
 import type { KubeClient } from "../clients/kube/client.js";
+import { specAs } from "../clients/kube/kinds.js";
 import { healthAnnotation, type ManagerHealth, managerLabel, managerLeaseKey } from "../clients/kube/manager.js";
 import type { KubeObject } from "../clients/kube/object.js";
 import { describeFailure, isConflict } from "../clients/kube/outcome.js";
@@ -27,7 +28,7 @@ const giveUpMs = 15_000;
 const call = { timeoutMs: 4_000 };
 
 const microTime = (ms: number): string => new Date(ms).toISOString().replace("Z", "000Z");
-const holderOf = (lease: KubeObject | undefined): string => (lease?.spec as { holderIdentity?: string } | undefined)?.holderIdentity ?? "";
+const holderOf = (lease: KubeObject | undefined): string => specAs("Lease", lease).holderIdentity ?? "";
 
 function leaseFor({ name, client, health }: Election, holder: string, found: KubeObject | undefined): KubeObject {
   const { apiVersion, kind, namespace = "" } = managerLeaseKey(name);

@@ -3,6 +3,7 @@ import { type Clock, systemClock } from "../../base/clock.js";
 import type { Environment } from "../../base/environment.js";
 import { UserError } from "../../base/user-error.js";
 import type { KubeClient } from "../../clients/kube/client.js";
+import { specAs, statusAs } from "../../clients/kube/kinds.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { describeFailure } from "../../clients/kube/outcome.js";
 import { chooseCluster, clustersIn } from "../../cluster/access/access.js";
@@ -16,14 +17,6 @@ export async function openCluster(stack: string, name: string, env: Environment)
   return clientOf(access);
 }
 
-interface NodeParts {
-  readonly spec?: { readonly unschedulable?: boolean };
-  readonly status?: {
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
-    readonly nodeInfo?: { readonly kubeletVersion?: string };
-  };
-}
-
 export interface NodeState {
   readonly name: string;
   readonly ready: boolean;
@@ -32,12 +25,13 @@ export interface NodeState {
 }
 
 export function nodeState(node: KubeObject): NodeState {
-  const { spec, status } = node as KubeObject & NodeParts;
+  const spec = specAs("Node", node);
+  const status = statusAs("Node", node);
   return {
     name: node.metadata.name,
-    ready: spec?.unschedulable !== true && (status?.conditions ?? []).some((c) => c.type === "Ready" && c.status === "True"),
+    ready: spec.unschedulable !== true && (status.conditions ?? []).some((c) => c.type === "Ready" && c.status === "True"),
     controlPlane: node.metadata.labels?.["node-role.kubernetes.io/control-plane"] !== undefined,
-    version: (status?.nodeInfo?.kubeletVersion ?? "").replace(/^v/, ""),
+    version: (status.nodeInfo?.kubeletVersion ?? "").replace(/^v/, ""),
   };
 }
 

@@ -4,6 +4,7 @@ import { get } from "node:http";
 import { text } from "node:stream/consumers";
 import { componentImages } from "../../../constructs/spec/component-images.js";
 import type { KubeClient } from "../../clients/kube/client.js";
+import { specAs, statusAs } from "../../clients/kube/kinds.js";
 import { type KubeObject, keyOf } from "../../clients/kube/object.js";
 import { describeFailure } from "../../clients/kube/outcome.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
@@ -81,11 +82,11 @@ async function showVolume(client: KubeClient, { limitMs, signal }: Limits): Prom
   await poll({ what: `the pod of ${name} with its volume`, limitMs, signal, why }, async () => {
     const found = await client.get(keyOf(deployment), { signal });
     if (!found.ok) return describeFailure(found.failure);
-    return (found.value?.status as { readyReplicas?: number } | undefined)?.readyReplicas ? true : "the pod is not ready";
+    return statusAs("Deployment", found.value).readyReplicas ? true : "the pod is not ready";
   });
-  const { volumeName = "" } = (must(await client.get(keyOf(claim), { signal }))?.spec ?? {}) as { volumeName?: string };
+  const { volumeName = "" } = specAs("PersistentVolumeClaim", must(await client.get(keyOf(claim), { signal })));
   const volume = must(await client.get({ apiVersion: "v1", kind: "PersistentVolume", name: volumeName }, { signal }));
-  const { csi } = (volume?.spec ?? {}) as { csi?: { volumeHandle?: string } };
+  const { csi } = specAs("PersistentVolume", volume);
   return `claim ${name} is mounted from ${csi?.volumeHandle ?? volumeName}`;
 }
 

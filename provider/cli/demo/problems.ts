@@ -1,57 +1,14 @@
 // Describes why nodes and pods are not ready, from their conditions, container states and events.
 // Pure. The demo shows these lines when a wait times out.
 
+import type { ContainerStatus } from "kubernetes-types/core/v1.js";
+import type { EventFields } from "../../clients/kube/kinds.js";
+import { asEvent, specAs, statusAs } from "../../clients/kube/kinds.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { isControlPlane, isUnschedulable, readiness } from "../../cluster/lifecycle/facts/node-status.js";
 
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason?: string;
-  readonly message?: string;
-}
-interface Taint {
-  readonly key: string;
-  readonly effect: string;
-}
-interface NodeParts {
-  readonly spec?: { readonly taints?: readonly Taint[] };
-  readonly status?: { readonly conditions?: readonly Condition[] };
-}
-interface ContainerStatus {
-  readonly name: string;
-  readonly restartCount?: number;
-  readonly state?: { readonly waiting?: ContainerState; readonly terminated?: ContainerState };
-  readonly lastState?: { readonly terminated?: ContainerState };
-}
-interface ContainerState {
-  readonly reason?: string;
-  readonly message?: string;
-  readonly exitCode?: number;
-}
-interface PodParts {
-  readonly spec?: { readonly nodeName?: string };
-  readonly status?: {
-    readonly phase?: string;
-    readonly reason?: string;
-    readonly message?: string;
-    readonly conditions?: readonly Condition[];
-    readonly initContainerStatuses?: readonly ContainerStatus[];
-    readonly containerStatuses?: readonly ContainerStatus[];
-  };
-}
-interface EventParts {
-  readonly involvedObject?: { readonly kind?: string; readonly name?: string; readonly uid?: string };
-  readonly type?: string;
-  readonly reason?: string;
-  readonly message?: string;
-  readonly lastTimestamp?: string | null;
-  readonly eventTime?: string | null;
-  readonly series?: { readonly lastObservedTime?: string } | null;
-}
-
 const pressures = ["MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable"];
-const conditionsOf = (object: KubeObject): readonly Condition[] => (object as KubeObject & NodeParts).status?.conditions ?? [];
+const conditionsOf = (object: KubeObject) => statusAs("Node", object).conditions ?? [];
 const withDetail = (head: string, detail: string | undefined): string => (detail ? `${head}: ${detail.trim().replace(/\s+/g, " ")}` : head);
 
 /** "DiskPressure (kubelet has disk pressure)" for each condition that prevents scheduling. */
@@ -62,7 +19,7 @@ export const pressuresOf = (node: KubeObject): readonly string[] =>
 
 /** Taints that prevent scheduling, except the standard taint of control plane nodes. */
 const taintsOf = (node: KubeObject): readonly string[] =>
-  ((node as KubeObject & NodeParts).spec?.taints ?? [])
+  (specAs("Node", node).taints ?? [])
     .filter((t) => t.effect !== "PreferNoSchedule" && !(isControlPlane(node) && t.key === "node-role.kubernetes.io/control-plane"))
     .map((t) => `${t.key}:${t.effect}`);
 
@@ -95,14 +52,14 @@ function describeContainer(container: ContainerStatus): string | undefined {
   return undefined;
 }
 
-const timeOf = (event: EventParts): number =>
+const timeOf = (event: EventFields): number =>
   Math.max(...[event.series?.lastObservedTime, event.lastTimestamp, event.eventTime].map((at) => Date.parse(at ?? "") || 0));
 
 /** The newest event about the object: a warning if there is one. */
 export function lastEvent(object: KubeObject, events: readonly KubeObject[]): string | undefined {
-  const about = (events as readonly (KubeObject & EventParts)[]).filter(({ involvedObject: o }) =>
-    o?.uid && object.metadata.uid ? o.uid === object.metadata.uid : o?.name === object.metadata.name,
-  );
+  const about = events
+    .map(asEvent)
+    .filter(({ involvedObject: o }) => (o?.uid && object.metadata.uid ? o.uid === object.metadata.uid : o?.name === object.metadata.name));
   const warnings = about.filter((e) => e.type === "Warning");
   const [newest] = [...(warnings.length ? warnings : about)].sort((a, b) => timeOf(b) - timeOf(a));
   return newest && withDetail(`last event ${newest.reason ?? "?"}`, newest.message);
@@ -110,22 +67,23 @@ export function lastEvent(object: KubeObject, events: readonly KubeObject[]): st
 
 /** Why a pod is not ready, in one line; undefined if it is ready or terminating. */
 export function describePod(pod: KubeObject, events: readonly KubeObject[]): string | undefined {
-  const { spec, status } = pod as KubeObject & PodParts;
-  const conditions = status?.conditions ?? [];
+  const spec = specAs("Pod", pod);
+  const status = statusAs("Pod", pod);
+  const conditions = status.conditions ?? [];
   if (conditions.some((c) => c.type === "Ready" && c.status === "True") || pod.metadata.deletionTimestamp !== undefined) return undefined;
-  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
   const unscheduled = conditions.find((c) => c.type === "PodScheduled" && c.status === "False");
   const notReady = conditions.find((c) => c.type === "Ready" && c.status === "False");
   const event = lastEvent(pod, events);
   const parts = [
     ...(unscheduled ? [withDetail("not scheduled", unscheduled.message ?? unscheduled.reason)] : []),
-    ...(status?.reason ? [withDetail(status.reason, status.message)] : []),
+    ...(status.reason ? [withDetail(status.reason, status.message)] : []),
     ...containers.flatMap((c) => describeContainer(c) ?? []),
     ...(!unscheduled && notReady?.message ? [withDetail("not ready", notReady.message)] : []),
     ...(event ? [event] : []),
   ];
-  const where = spec?.nodeName ? `on ${spec.nodeName}` : "on no node";
-  return `pod ${pod.metadata.name}: ${status?.phase ?? "no phase"} ${where}; ${parts.join("; ") || "no reason reported"}`;
+  const where = spec.nodeName ? `on ${spec.nodeName}` : "on no node";
+  return `pod ${pod.metadata.name}: ${status.phase ?? "no phase"} ${where}; ${parts.join("; ") || "no reason reported"}`;
 }
 
 /** Why a Deployment cannot create its pods, for example because of a quota or an admission controller. */

@@ -3,6 +3,7 @@
 import { type Clock, systemClock } from "../../base/clock.js";
 import { UserError } from "../../base/user-error.js";
 import type { KubeClient } from "../../clients/kube/client.js";
+import { hasCondition, specAs } from "../../clients/kube/kinds.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { describeFailure, type Outcome } from "../../clients/kube/outcome.js";
 import { nodeProblems, poll } from "./cluster.js";
@@ -63,15 +64,10 @@ export interface Pod {
   readonly ready: boolean;
 }
 
-interface PodParts {
-  readonly spec?: { readonly nodeName?: string };
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
-}
-
 const podOf = (object: KubeObject): Pod => {
-  const { spec, status } = object as KubeObject & PodParts;
-  const ready = (status?.conditions ?? []).some((c) => c.type === "Ready" && c.status === "True");
-  return { name: object.metadata.name, node: spec?.nodeName ?? "", ready };
+  const spec = specAs("Pod", object);
+  const ready = hasCondition(object, "Ready");
+  return { name: object.metadata.name, node: spec.nodeName ?? "", ready };
 };
 
 /** A pair on two nodes; with one worker, two pods of that node. */

@@ -1,6 +1,7 @@
 // The order in which objects are applied, and the wait between CRDs and their custom resources.
 import type { KubeClient } from "./client.js";
-import { type CrdSpec, servedKey } from "./discovery.js";
+import { servedKey } from "./discovery.js";
+import { specAs, statusAs } from "./kinds.js";
 import { groupOf, isCrd, type KubeObject, keyOf } from "./object.js";
 import { type Outcome, ok } from "./outcome.js";
 import { done, notYet, type PollOptions, poll } from "./poll.js";
@@ -23,12 +24,12 @@ export async function awaitEstablished(
 ): Promise<Outcome<void>> {
   const call = { signal: wait.signal };
   for (const crd of crds) {
-    const { group, names, versions = [] } = (crd.spec ?? {}) as CrdSpec;
+    const { group, names, versions = [] } = specAs("CustomResourceDefinition", crd);
     const apiVersion = `${group}/${versions.findLast((version) => version.served)?.name}`;
     const look = async () => {
       const live = await client.get(keyOf(crd), call);
       if (!live.ok) return live;
-      const { conditions } = (live.value?.status ?? {}) as { conditions?: readonly { type: string; status: string; message?: string }[] };
+      const { conditions } = statusAs("CustomResourceDefinition", live.value);
       if (!conditions?.some(({ type, status }) => type === "Established" && status === "True"))
         return ok(notYet(conditions?.find(({ status }) => status === "False")?.message ?? "it is not Established"));
       if (!versions.some((version) => version.served)) return ok(done(undefined));

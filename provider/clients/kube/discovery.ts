@@ -1,5 +1,6 @@
 // What an API server serves: its groups and kinds.
 import type { CallOptions, KubeClient } from "./client.js";
+import { specAs } from "./kinds.js";
 import { groupOf, isCrd, type KubeObject, type ObjectKey } from "./object.js";
 import { failed, isNotFound, type Outcome, ok } from "./outcome.js";
 import { groupPath, kindIn, knownKind } from "./paths.js";
@@ -9,13 +10,6 @@ interface Group {
 }
 interface Resources {
   readonly resources?: readonly { readonly name: string; readonly kind: string }[];
-}
-/** The fields of a CustomResourceDefinition's spec that name its kind. */
-export interface CrdSpec {
-  readonly group?: string;
-  readonly scope?: string;
-  readonly names?: { readonly kind?: string };
-  readonly versions?: readonly { readonly name: string; readonly served?: boolean }[];
 }
 
 /** Undefined if the path is not served. */
@@ -72,7 +66,7 @@ export async function placeObjects(
   const defined = new Map(
     objects
       .filter(isCrd)
-      .map((crd) => (crd.spec ?? {}) as CrdSpec)
+      .map((crd) => specAs("CustomResourceDefinition", crd))
       .map((spec) => [`${spec.group}/${spec.names?.kind}`, spec.scope === "Namespaced"]),
   );
   const served = new Map<string, unknown>();

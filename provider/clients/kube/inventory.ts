@@ -1,5 +1,6 @@
 // The inventory of an apply set: a ConfigMap with one line for each object, "API_VERSION KIND NAMESPACE NAME".
 import type { CallOptions, KubeClient } from "./client.js";
+import { dataOf } from "./kinds.js";
 import { configMap, identityOf, type KubeObject, type ObjectKey, prefix, systemNamespace } from "./object.js";
 import { type Outcome, ok } from "./outcome.js";
 
@@ -21,7 +22,7 @@ function keyFrom(line: string): ObjectKey | undefined {
 const distinct = (keys: readonly ObjectKey[]): readonly ObjectKey[] => [...new Map(keys.map((key) => [identityOf(key), key])).values()];
 
 export function keysIn(inventory: KubeObject | undefined): readonly ObjectKey[] {
-  const lines = String((inventory?.data as Record<string, unknown> | undefined)?.objects ?? "").split("\n");
+  const lines = (dataOf(inventory).objects ?? "").split("\n");
   return distinct(lines.flatMap((line) => keyFrom(line) ?? []));
 }
 

@@ -1,6 +1,7 @@
 // The rollout lease: one Lease names the control plane node that is being removed or replaced. The removal takes it after the preflight
 // checks, and the replacement releases it when it has joined. resourceVersion arbitrates between concurrent runs.
 import type { CallOptions, KubeClient } from "./client.js";
+import { specAs } from "./kinds.js";
 import { type KubeObject, type ObjectKey, prefix, systemNamespace } from "./object.js";
 import { isConflict, isNotFound, type Outcome, ok } from "./outcome.js";
 
@@ -22,7 +23,7 @@ const drainedAnnotation = `${prefix}drained`;
 const machineAnnotation = `${prefix}drained-machine`;
 
 export function leaseFrom(object: KubeObject | undefined): RolloutLease | null {
-  const spec = (object?.spec ?? {}) as { holderIdentity?: string; acquireTime?: string; renewTime?: string };
+  const spec = specAs("Lease", object);
   if (!spec.holderIdentity) return null;
   const takenAt = Date.parse(spec.acquireTime ?? "");
   const machineId = object?.metadata.annotations?.[machineAnnotation];

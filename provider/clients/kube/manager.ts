@@ -1,4 +1,6 @@
 // What the provider and the in-cluster manager exchange: the manager's configuration, and the health report on its Lease.
+
+import { specAs } from "./kinds.js";
 import { type KubeObject, type ObjectKey, prefix, systemNamespace } from "./object.js";
 
 /** The name of the Deployment, its ConfigMap, Secret, ServiceAccount and Lease. */
@@ -36,15 +38,9 @@ export interface ManagerReport extends ManagerHealth {
   readonly leader: string | null;
 }
 
-interface LeaseSpec {
-  readonly holderIdentity?: string;
-  readonly renewTime?: string;
-  readonly leaseDurationSeconds?: number;
-}
-
 /** `now` is in milliseconds, by the API server's clock. */
 export function managerReport(lease: KubeObject | undefined, now: number): ManagerReport {
-  const { holderIdentity, renewTime = "", leaseDurationSeconds = 0 } = (lease?.spec ?? {}) as LeaseSpec;
+  const { holderIdentity, renewTime = "", leaseDurationSeconds = 0 } = specAs("Lease", lease);
   const held = holderIdentity && now - Date.parse(renewTime) < leaseDurationSeconds * 1000;
   return { leader: held ? holderIdentity.replace(/_[^_]*$/, "") : null, ...parseHealth(lease?.metadata.annotations?.[healthAnnotation]) };
 }

@@ -1,5 +1,6 @@
 // The ConfigMap in which honest_barrier records that the cluster has become ready, or is being torn down.
 import type { CallOptions, KubeClient } from "./client.js";
+import { dataOf } from "./kinds.js";
 import { configMap, type KubeObject } from "./object.js";
 import { isNotFound, type Outcome, ok } from "./outcome.js";
 
@@ -16,7 +17,7 @@ export interface Marker {
 export const markerKey = configMap("honest-paas");
 
 export function markerFrom(object: KubeObject | undefined): Marker {
-  const data = (object?.data ?? {}) as Readonly<Record<string, string | undefined>>;
+  const data = dataOf(object);
   return {
     complete: data.complete === "true",
     tornDown: data.torn_down === "true",

@@ -1,41 +1,9 @@
 // Whether an addon's workloads serve, and why not.
 import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
+import { conditionOf, containerStatusesOf, specAs, statusAs } from "../../clients/kube/kinds.js";
 import { describeKey, groupOf, type KubeObject, keyOf, type ObjectKey } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { isControlPlane } from "../lifecycle/facts/node-status.js";
-
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason?: string;
-  readonly message?: string;
-}
-interface Container {
-  readonly state?: { readonly waiting?: { readonly reason?: string; readonly message?: string } };
-}
-type Counter =
-  | "observedGeneration"
-  | "replicas"
-  | "updatedReplicas"
-  | "availableReplicas"
-  | "desiredNumberScheduled"
-  | "updatedNumberScheduled"
-  | "numberAvailable";
-interface Status extends Readonly<Partial<Record<Counter, number>>> {
-  readonly conditions?: readonly Condition[];
-  readonly containerStatuses?: readonly Container[];
-  readonly initContainerStatuses?: readonly Container[];
-}
-interface Spec {
-  readonly replicas?: number;
-  readonly paused?: boolean;
-  readonly updateStrategy?: { readonly type?: string; readonly rollingUpdate?: { readonly partition?: number } };
-  readonly selector?: { readonly matchLabels?: Readonly<Record<string, string>> };
-}
-
-const statusOf = (object: KubeObject): Status => (object.status ?? {}) as Status;
-export const conditionOf = (object: KubeObject, type: string): Condition | undefined =>
-  statusOf(object).conditions?.find((condition) => condition.type === type);
 
 const withHealth: readonly string[] = [
   "apps/Deployment",
@@ -47,8 +15,10 @@ const withHealth: readonly string[] = [
 export const hasHealth = ({ apiVersion, kind }: ObjectKey): boolean => withHealth.includes(`${groupOf(apiVersion)}/${kind}`);
 
 function rolloutIssue(object: KubeObject): string | null {
-  const status = statusOf(object);
-  const { replicas = 1, paused, updateStrategy } = (object.spec ?? {}) as Spec;
+  // A kind lacks the fields of the others, which are then undefined.
+  const status = { ...statusAs("DaemonSet", object), ...statusAs("Deployment", object) };
+  const { replicas = 1, paused } = specAs("Deployment", object);
+  const { updateStrategy } = specAs("StatefulSet", object);
   const [wanted = 0, updated = 0, available = 0] =
     object.kind === "DaemonSet"
       ? [status.desiredNumberScheduled, status.updatedNumberScheduled, status.numberAvailable]
@@ -91,7 +61,7 @@ export async function lacksWorkers(client: KubeClient, call: CallOptions): Promi
 
 /** `object` is a Pod, or a workload with a selector. */
 export async function podTrouble(client: KubeClient, object: KubeObject, call: CallOptions): Promise<Outcome<PodTrouble>> {
-  const labels = Object.entries(((object.spec ?? {}) as Spec).selector?.matchLabels ?? {});
+  const labels = Object.entries(specAs("Deployment", object).selector?.matchLabels ?? {});
   const selection = { namespace: object.metadata.namespace ?? "", labelSelector: labels.map((label) => label.join("=")).join(",") };
   const pods = labels.length > 0 ? await client.list("v1", "Pod", { ...call, ...selection }) : ok(object.kind === "Pod" ? [object] : []);
   if (!pods.ok) return pods;
@@ -101,8 +71,7 @@ export async function podTrouble(client: KubeClient, object: KubeObject, call: C
       const alone = await lacksWorkers(client, call);
       return alone.ok ? ok({ reason: `pod ${pod.metadata.name} is unschedulable: ${scheduled.message}`, needsWorker: alone.value }) : alone;
     }
-    const { initContainerStatuses = [], containerStatuses = [] } = statusOf(pod);
-    const waiting = [...initContainerStatuses, ...containerStatuses].find(({ state }) => state?.waiting)?.state?.waiting;
+    const waiting = containerStatusesOf(pod).find(({ state }) => state?.waiting)?.state?.waiting;
     if (waiting)
       return ok({
         reason: [`pod ${pod.metadata.name}`, waiting.reason, waiting.message].filter(Boolean).join(": ") + hintFor(waiting.reason),

@@ -2,10 +2,11 @@
 import type { Hook } from "../../clients/helm/render.js";
 import { applyObject } from "../../clients/kube/apply-object.js";
 import { awaitEstablished } from "../../clients/kube/apply-order.js";
+import { conditionOf, statusAs } from "../../clients/kube/kinds.js";
 import { describeKey, isCrd, type KubeObject, keyOf } from "../../clients/kube/object.js";
 import { ok, withContext } from "../../clients/kube/outcome.js";
 import { done, notYet } from "../../clients/kube/poll.js";
-import { conditionOf, podTrouble } from "./health.js";
+import { podTrouble } from "./health.js";
 import { runAnnotation, storedName } from "./names.js";
 import { AddonFailed, type AddonOperation, attempt, waitFor } from "./operation.js";
 import { isKept, liveObject } from "./prune.js";
@@ -15,7 +16,7 @@ export type HookEvent = `${"pre" | "post"}-${"install" | "upgrade" | "delete"}`;
 const runs = ({ apiVersion, kind }: KubeObject): boolean => ["batch/v1/Job", "v1/Pod"].includes(`${apiVersion}/${kind}`);
 
 function outcomeOf(live: KubeObject): "running" | "succeeded" | "failed" {
-  const { phase } = (live.status ?? {}) as { phase?: string };
+  const { phase } = statusAs("Pod", live);
   if (phase === "Failed" || conditionOf(live, "Failed")?.status === "True") return "failed";
   return phase === "Succeeded" || conditionOf(live, "Complete")?.status === "True" ? "succeeded" : "running";
 }

@@ -1,8 +1,9 @@
 // Checks that run before an addon writes anything.
 import type { Rendered } from "../../clients/helm/render.js";
 import { applyObject, fieldConflicts } from "../../clients/kube/apply-object.js";
-import { type CrdSpec, servedKey } from "../../clients/kube/discovery.js";
+import { servedKey } from "../../clients/kube/discovery.js";
 import { inventoryLabel, keysIn } from "../../clients/kube/inventory.js";
+import { specAs } from "../../clients/kube/kinds.js";
 import { configMap, describeKey, groupOf, identityOf, isCrd, type KubeObject, keyOf, systemNamespace } from "../../clients/kube/object.js";
 import { coreInventory } from "../components/build.js";
 import { belongsTo, runAnnotation, storedName } from "./names.js";
@@ -32,7 +33,7 @@ export async function checkOwners(operation: AddonOperation, objects: readonly K
 
 /** The objects whose kind is neither served nor defined by a CRD among `objects`. */
 export async function ofUnknownKind(operation: AddonOperation, objects: readonly KubeObject[]): Promise<readonly KubeObject[]> {
-  const specs = objects.filter(isCrd).map((crd) => (crd.spec ?? {}) as CrdSpec);
+  const specs = objects.filter(isCrd).map((crd) => specAs("CustomResourceDefinition", crd));
   const unknown = new Set<string>();
   for (const [type, object] of new Map(objects.map((one) => [`${one.apiVersion}/${one.kind}`, one]))) {
     if (specs.some(({ group, names }) => group === groupOf(object.apiVersion) && names?.kind === object.kind)) continue;

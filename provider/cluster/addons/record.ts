@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { Rendered } from "../../clients/helm/render.js";
 import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
+import { dataOf } from "../../clients/kube/kinds.js";
 import { type KubeObject, keyOf, type ObjectKey, prefix, secret, systemNamespace } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { storedName } from "./names.js";
@@ -47,8 +48,7 @@ const stored = (name: string, labels: Readonly<Record<string, string>>, data: Bu
   metadata: { name, namespace: systemNamespace, labels },
   data: { data: data.toString("base64") },
 });
-const dataOf = (object: KubeObject | undefined): Buffer =>
-  Buffer.from((object?.data as { data?: string } | undefined)?.data ?? "", "base64");
+const bytesOf = (object: KubeObject | undefined): Buffer => Buffer.from(dataOf(object).data ?? "", "base64");
 
 /** Undefined if the data is missing or damaged. The next apply then writes it again. */
 function unpacked<T>(data: Buffer): T | undefined {
@@ -61,12 +61,12 @@ function unpacked<T>(data: Buffer): T | undefined {
 
 export async function readRecord(client: KubeClient, name: string, call: CallOptions): Promise<Outcome<AddonRecord | undefined>> {
   const found = await client.get(secret(storedName(name)), call);
-  return found.ok ? ok(unpacked<AddonRecord>(dataOf(found.value))) : found;
+  return found.ok ? ok(unpacked<AddonRecord>(bytesOf(found.value))) : found;
 }
 
 export async function readRecords(client: KubeClient, call: CallOptions): Promise<Outcome<readonly AddonRecord[]>> {
   const found = await client.list("v1", "Secret", { ...call, namespace: systemNamespace, labelSelector: recordLabel });
-  return found.ok ? ok(found.value.flatMap((object) => unpacked<AddonRecord>(dataOf(object)) ?? [])) : found;
+  return found.ok ? ok(found.value.flatMap((object) => unpacked<AddonRecord>(bytesOf(object)) ?? [])) : found;
 }
 
 export const writeRecord = (client: KubeClient, record: AddonRecord, call: CallOptions): Promise<Outcome<unknown>> =>
@@ -97,7 +97,7 @@ export async function readRendering(client: KubeClient, record: AddonRecord, cal
   for (let part = 0; part < record.rendering.parts; part++) {
     const found = await client.get(secret(partName(record.name, record.rendering.id, part)), call);
     if (!found.ok) return found;
-    pieces.push(dataOf(found.value));
+    pieces.push(bytesOf(found.value));
   }
   return ok(unpacked<Rendered>(Buffer.concat(pieces)));
 }

@@ -1,6 +1,7 @@
 // Waits until the autoscaling manager leads. It does not wait for the pod to be Ready, which also needs the autoscaler's image.
 import { autoscalerName } from "../../clients/kube/autoscaler.js";
 import type { KubeClient } from "../../clients/kube/client.js";
+import { statusAs } from "../../clients/kube/kinds.js";
 import { managerLabel, managerLeaseKey, managerReport } from "../../clients/kube/manager.js";
 import { systemNamespace } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
@@ -23,7 +24,7 @@ export async function awaitAutoscaler(client: KubeClient, options: OperationOpti
     if (!pods.ok) return pods;
     const lease = await client.get(managerLeaseKey(autoscalerName), { signal });
     if (!lease.ok) return lease;
-    const status = (deployment.value?.status ?? {}) as Readonly<Record<string, number | undefined>>;
+    const status = statusAs("Deployment", deployment.value);
     const isCurrent = status.observedGeneration === deployment.value?.metadata.generation && status.updatedReplicas === status.replicas;
     const { leader } = managerReport(lease.value, client.now());
     const leading = pods.value.filter(({ metadata }) => metadata.name === leader && metadata.deletionTimestamp === undefined);

@@ -2,6 +2,7 @@
 // manager cannot record a new machine once the provider has closed the pool, and two managers cannot both record one.
 import { gunzipSync } from "node:zlib";
 import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
+import { dataOf } from "../../clients/kube/kinds.js";
 import { type KubeObject, type ObjectKey, secret } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { gzip } from "../lifecycle/boot/encode.js";
@@ -27,7 +28,7 @@ export const unpackJson = <T>(packed: string): T => JSON.parse(gunzipSync(Buffer
 
 /** undefined for a Secret that is no pool or was damaged. The provider then writes it again, and the manager adopts the machines. */
 export function poolFrom(object: KubeObject | undefined): StoredPool | undefined {
-  const { document, ledger, closed } = (object?.data ?? {}) as Readonly<Record<string, string | undefined>>;
+  const { document, ledger, closed } = dataOf(object);
   if (object?.type !== poolSecretType || document === undefined) return undefined;
   try {
     return {

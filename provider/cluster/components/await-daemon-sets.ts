@@ -1,6 +1,7 @@
 // Waits for the core DaemonSets before the first pods that need them. A node is Ready as soon as it has a CNI configuration, which is
 // before kube-router has written the pod range into it. The kubelet retries a pod that failed in between only after 10 to 15 seconds.
 import type { KubeClient } from "../../clients/kube/client.js";
+import { statusAs } from "../../clients/kube/kinds.js";
 import { type KubeObject, keyOf } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../clients/kube/poll.js";
@@ -8,11 +9,6 @@ import { type OperationOptions, waitOptions } from "../lifecycle/membership/oper
 
 /** The wait only saves time, so it ends without an error. It never costs more than the retry that it avoids. */
 const limitMs = 15_000;
-
-interface DaemonSetStatus {
-  readonly desiredNumberScheduled?: number;
-  readonly numberReady?: number;
-}
 
 /** Returns at once if `deployment` exists. `objects`: all core components. */
 export async function awaitDaemonSets(
@@ -29,7 +25,7 @@ export async function awaitDaemonSets(
     for (const daemonSet of objects.filter(({ kind }) => kind === "DaemonSet")) {
       const found = await client.get(keyOf(daemonSet), { signal });
       if (!found.ok) return found;
-      const { desiredNumberScheduled = 0, numberReady = 0 } = (found.value?.status ?? {}) as DaemonSetStatus;
+      const { desiredNumberScheduled = 0, numberReady = 0 } = statusAs("DaemonSet", found.value);
       if (numberReady < desiredNumberScheduled)
         return ok(notYet(`${daemonSet.metadata.name} runs on ${numberReady} of ${desiredNumberScheduled} nodes`));
     }

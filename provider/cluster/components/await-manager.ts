@@ -1,5 +1,6 @@
 // Waits until the current revision of a manager leads.
 import type { KubeClient } from "../../clients/kube/client.js";
+import { statusAs } from "../../clients/kube/kinds.js";
 import { managerLabel, managerLeaseKey, managerReport } from "../../clients/kube/manager.js";
 import { type KubeObject, systemNamespace } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
@@ -8,21 +9,17 @@ import { type OperationOptions, waitOptions } from "../lifecycle/membership/oper
 
 const limitMs = 180_000;
 
-interface PodStatus {
-  readonly containerStatuses?: readonly { readonly name: string; readonly state?: { readonly waiting?: { readonly reason?: string } } }[];
-}
-
 /** Why the pods' containers do not run, such as "manager: ImagePullBackOff". */
 export const waitingReasons = (pods: readonly KubeObject[]): readonly string[] => [
   ...new Set(
     pods
-      .flatMap((pod) => (pod.status as PodStatus | undefined)?.containerStatuses ?? [])
+      .flatMap((pod) => statusAs("Pod", pod).containerStatuses ?? [])
       .flatMap(({ name, state }) => (state?.waiting ? [`${name}: ${state.waiting.reason ?? "waiting"}`] : [])),
   ),
 ];
 
 export function isRolledOut(deployment: KubeObject | undefined): boolean {
-  const status = (deployment?.status ?? {}) as Readonly<Record<string, number | undefined>>;
+  const status = statusAs("Deployment", deployment);
   const current = status.observedGeneration === deployment?.metadata.generation && status.updatedReplicas === status.replicas;
   return current && (status.availableReplicas ?? 0) > 0;
 }

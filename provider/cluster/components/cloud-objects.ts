@@ -1,7 +1,7 @@
 // What Kubernetes has created in the cloud: the load balancers of Services and the disks of PersistentVolumes.
 
 import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
-import type { KubeObject } from "../../clients/kube/object.js";
+import { specAs, statusAs } from "../../clients/kube/kinds.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { localDriver } from "../../clouds/local/api/protocol.js";
 
@@ -58,28 +58,18 @@ export const cloudNames: Readonly<Record<string, CloudNames>> = {
   },
 };
 
-interface Service extends KubeObject {
-  readonly spec?: { readonly type?: string; readonly loadBalancerClass?: string };
-  readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string; readonly hostname?: string }[] } };
-}
-
-interface Volume extends KubeObject {
-  readonly spec?: {
-    readonly csi?: { readonly driver: string; readonly volumeHandle: string };
-    readonly claimRef?: { readonly namespace?: string; readonly name?: string };
-    readonly capacity?: { readonly storage?: string };
-  };
-  readonly status?: { readonly phase?: string };
-}
-
 /** The Services that are the cloud controller's to serve: one with a loadBalancerClass belongs to another controller. */
 export async function listBalancers(client: KubeClient, call: CallOptions): Promise<Outcome<readonly CloudBalancer[]>> {
   const listed = await client.list("v1", "Service", { ...call, fieldSelector: "spec.type=LoadBalancer" });
   if (!listed.ok) return listed;
-  const services = (listed.value as readonly Service[]).filter(({ spec }) => spec?.type === "LoadBalancer" && !spec.loadBalancerClass);
+  const services = listed.value.filter((service) => {
+    const { type, loadBalancerClass } = specAs("Service", service);
+    return type === "LoadBalancer" && !loadBalancerClass;
+  });
   return ok(
-    services.map(({ metadata, status }) => {
-      const [ingress] = status?.loadBalancer?.ingress ?? [];
+    services.map((service) => {
+      const { metadata } = service;
+      const [ingress] = statusAs("Service", service).loadBalancer?.ingress ?? [];
       return { service: `${metadata.namespace}/${metadata.name}`, address: ingress?.hostname ?? ingress?.ip ?? null };
     }),
   );
@@ -90,10 +80,13 @@ export async function listVolumes(client: KubeClient, call: CallOptions): Promis
   const listed = await client.list("v1", "PersistentVolume", call);
   if (!listed.ok) return listed;
   return ok(
-    (listed.value as readonly Volume[]).flatMap(({ metadata: { name }, spec: { csi, claimRef, capacity } = {}, status }) => {
+    listed.value.flatMap((volume) => {
+      const { name } = volume.metadata;
+      const { csi, claimRef, capacity } = specAs("PersistentVolume", volume);
+      const status = statusAs("PersistentVolume", volume);
       if (!csi) return [];
       const claim = claimRef ? `${claimRef.namespace}/${claimRef.name}` : null;
-      return [{ name, driver: csi.driver, id: csi.volumeHandle, claim, size: capacity?.storage ?? "", phase: status?.phase ?? "" }];
+      return [{ name, driver: csi.driver, id: csi.volumeHandle, claim, size: capacity?.storage ?? "", phase: status.phase ?? "" }];
     }),
   );
 }

@@ -2,6 +2,7 @@
 import { applySet } from "../../clients/kube/apply-set.js";
 import type { KubeClient } from "../../clients/kube/client.js";
 import { placeObjects } from "../../clients/kube/discovery.js";
+import { dataOf } from "../../clients/kube/kinds.js";
 import { configMap, type KubeObject, systemNamespace } from "../../clients/kube/object.js";
 import { failed, type Outcome, ok } from "../../clients/kube/outcome.js";
 import { done, poll } from "../../clients/kube/poll.js";
@@ -84,8 +85,7 @@ async function applyChart(client: KubeClient, name: string, chart: PartChart, op
   const key = fingerprintKey(name);
   const recorded = await step(() => client.get(key, { signal }));
   if (!recorded.ok) return recorded;
-  if (!options.reinstall && (recorded.value?.data as { fingerprint?: string } | undefined)?.fingerprint === chart.fingerprint)
-    return recorded;
+  if (!options.reinstall && dataOf(recorded.value).fingerprint === chart.fingerprint) return recorded;
   const rendered = await chart.render();
   const placed = await step(() => placeObjects(client, rendered, chart.namespace, { signal }));
   if (!placed.ok) return placed;

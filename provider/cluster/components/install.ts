@@ -4,6 +4,7 @@
 import { applySet } from "../../clients/kube/apply-set.js";
 import { bootstrapTokenKey, writeAddresses, writeBootstrapToken } from "../../clients/kube/bootstrap-tokens.js";
 import type { KubeClient } from "../../clients/kube/client.js";
+import { statusAs } from "../../clients/kube/kinds.js";
 import { writeMarker } from "../../clients/kube/marker.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { type Outcome, ok, type TimedOut } from "../../clients/kube/outcome.js";
@@ -111,7 +112,7 @@ async function awaitDns(client: KubeClient, options: InstallOptions): Promise<Ou
     async () => {
       const found = await client.get({ apiVersion: "apps/v1", kind: "Deployment", namespace: "kube-system", name: "coredns" }, { signal });
       if (!found.ok) return found;
-      const { availableReplicas = 0 } = (found.value?.status ?? {}) as { availableReplicas?: number };
+      const { availableReplicas = 0 } = statusAs("Deployment", found.value);
       return ok(availableReplicas > 0 ? done(null) : notYet("no replica of CoreDNS is Ready"));
     },
     waitOptions(options, "waiting for the cluster's DNS", 120_000),

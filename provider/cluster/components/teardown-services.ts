@@ -1,6 +1,7 @@
 // Deletes every Service of type LoadBalancer and waits for its controller to delete the load balancer, which would otherwise be orphaned
 // and keep the cloud from deleting the cluster's network.
 import type { KubeClient } from "../../clients/kube/client.js";
+import { specAs } from "../../clients/kube/kinds.js";
 import { describeKey, type KubeObject, keyOf } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../clients/kube/poll.js";
@@ -15,7 +16,7 @@ const policy = teardownPolicy({
   message: "the cluster is being destroyed and its load balancers deleted",
 });
 
-const isBalancer = ({ spec }: KubeObject): boolean => (spec as { type?: string } | undefined)?.type === "LoadBalancer";
+const isBalancer = (service: KubeObject): boolean => specAs("Service", service).type === "LoadBalancer";
 
 export function deleteServices(client: KubeClient, options: OperationOptions): Promise<Outcome<void>> {
   const { signal } = options;

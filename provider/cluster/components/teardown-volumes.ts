@@ -1,6 +1,7 @@
 // Implements onDestroy.volumes "delete": deletes all claims and the pods that use them, then waits for the storage driver to delete the
 // disks. The driver runs on the cluster's nodes, so any disk that outlives them is orphaned.
 import type { KubeClient } from "../../clients/kube/client.js";
+import { specAs, statusAs } from "../../clients/kube/kinds.js";
 import { describeKey, type KubeObject, keyOf, systemNamespace } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { done, notYet, type PollResult, poll } from "../../clients/kube/poll.js";
@@ -70,7 +71,7 @@ async function probePolicy(client: KubeClient, signal: AbortSignal): Promise<Out
 }
 
 const usesClaim = (pod: KubeObject): boolean =>
-  ((pod.spec as { volumes?: readonly object[] } | undefined)?.volumes ?? []).some((v) => "persistentVolumeClaim" in v || "ephemeral" in v);
+  (specAs("Pod", pod).volumes ?? []).some((v) => "persistentVolumeClaim" in v || "ephemeral" in v);
 
 async function deleteClaims(client: KubeClient, signal: AbortSignal): Promise<Outcome<PollResult<void>>> {
   const claims = await client.list("v1", "PersistentVolumeClaim", { signal });
@@ -91,22 +92,23 @@ async function deleteClaims(client: KubeClient, signal: AbortSignal): Promise<Ou
   return ok(notYet(`still there: ${left.map((object) => describeKey(keyOf(object))).join(", ")}`));
 }
 
-interface Volume extends KubeObject {
-  readonly spec?: { readonly persistentVolumeReclaimPolicy?: string; readonly claimRef?: { readonly uid?: string } };
-  readonly status?: { readonly phase?: string; readonly message?: string };
-}
-
 /** Kubernetes keeps a volume with reclaim policy Retain, one that was never bound, and a static one that it has no means to delete. */
-function awaitsDeletion({ metadata, spec, status }: Volume): boolean {
-  if (spec?.persistentVolumeReclaimPolicy !== "Delete" || spec.claimRef?.uid === undefined) return false;
-  return status?.phase !== "Failed" || metadata.annotations?.["pv.kubernetes.io/provisioned-by"] !== undefined;
+function awaitsDeletion(volume: KubeObject): boolean {
+  const { metadata } = volume;
+  const spec = specAs("PersistentVolume", volume);
+  const status = statusAs("PersistentVolume", volume);
+  if (spec.persistentVolumeReclaimPolicy !== "Delete" || spec.claimRef?.uid === undefined) return false;
+  return status.phase !== "Failed" || metadata.annotations?.["pv.kubernetes.io/provisioned-by"] !== undefined;
 }
 
 async function checkVolumes(client: KubeClient, signal: AbortSignal): Promise<Outcome<PollResult<void>>> {
   const volumes = await client.list("v1", "PersistentVolume", { signal });
   if (!volumes.ok) return volumes;
-  const left = (volumes.value as readonly Volume[]).filter(awaitsDeletion);
+  const left = volumes.value.filter(awaitsDeletion);
   if (left.length === 0) return ok(done(undefined));
-  const names = left.map((volume) => `${describeKey(keyOf(volume))}${volume.status?.message ? ` (${volume.status.message})` : ""}`);
+  const names = left.map((volume) => {
+    const { message } = statusAs("PersistentVolume", volume);
+    return `${describeKey(keyOf(volume))}${message ? ` (${message})` : ""}`;
+  });
   return ok(notYet(`still there: ${names.join(", ")}. To leave a disk behind, set its persistentVolumeReclaimPolicy to Retain`));
 }

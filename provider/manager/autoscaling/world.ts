@@ -1,12 +1,13 @@
 // What one pass of the manager knows about the cluster and the cloud.
 
+import { statusAs } from "../../clients/kube/kinds.js";
 import type { Marker } from "../../clients/kube/marker.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import type { CloudMachine } from "../../clouds/shared/machines.js";
 import type { PoolDocument } from "../../cluster/autoscaling/document.js";
 import { listingLagMs, type MachineRecord } from "../../cluster/autoscaling/ledger.js";
 import { nodeNameOf } from "../../cluster/autoscaling/names.js";
-import { readiness, record } from "../../cluster/lifecycle/facts/node-status.js";
+import { readiness } from "../../cluster/lifecycle/facts/node-status.js";
 
 export interface Listing {
   /** The elastic machines of one pool. */
@@ -50,6 +51,6 @@ export function isGone(world: World, machine: MachineRecord): boolean {
 export function isServing(node: KubeObject | undefined, { accelerator }: PoolDocument, { cni }: Marker): boolean {
   if (node === undefined) return false;
   const { ready, onlyNetworkMissing } = readiness(node);
-  const hasDevices = accelerator === null || Number(record(record(node.status).allocatable)[accelerator.resource] ?? 0) > 0;
+  const hasDevices = accelerator === null || Number(statusAs("Node", node).allocatable?.[accelerator.resource] ?? 0) > 0;
   return (ready && hasDevices) || (cni === "none" && onlyNetworkMissing);
 }

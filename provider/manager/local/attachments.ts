@@ -2,6 +2,7 @@
 // machine an image and a process.
 
 import { messageOf } from "../../base/error-message.js";
+import { specAs } from "../../clients/kube/kinds.js";
 import { type KubeObject, keyOf, prefix } from "../../clients/kube/object.js";
 import type { LocalApi } from "../../clouds/local/api/client.js";
 import { localDriver } from "../../clouds/local/api/protocol.js";
@@ -25,9 +26,7 @@ interface Attachment extends KubeObject {
 
 /** The machine's ID, as the node plugin has registered it. */
 const machineOf = (csiNode: KubeObject | undefined): string | undefined =>
-  (csiNode?.spec as { drivers?: readonly { name: string; nodeID: string }[] } | undefined)?.drivers?.find(
-    ({ name }) => name === localDriver,
-  )?.nodeID;
+  specAs("CSINode", csiNode).drivers?.find(({ name }) => name === localDriver)?.nodeID;
 
 export function attachmentController({ client, log }: FeatureContext, api: LocalApi): Controller {
   const setStatus = (attachment: Attachment, status: object, signal: AbortSignal) =>
@@ -54,7 +53,7 @@ export function attachmentController({ client, log }: FeatureContext, api: Local
     const volume = must(
       await client.get({ apiVersion: "v1", kind: "PersistentVolume", name: source.persistentVolumeName ?? "" }, { signal }),
     );
-    const disk = (volume?.spec as { csi?: { volumeHandle?: string } } | undefined)?.csi?.volumeHandle;
+    const disk = specAs("PersistentVolume", volume).csi?.volumeHandle;
     if (disk === undefined) throw new Error(`PersistentVolume ${source.persistentVolumeName} does not exist`);
     const current = must(await client.get(keyOf(attachment), { signal }));
     const annotations = { [diskAnnotation]: disk, [machineAnnotation]: machine };

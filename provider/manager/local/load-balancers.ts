@@ -1,6 +1,7 @@
 // The local cloud's service controller: one load balancer for each Service of type LoadBalancer.
 import { isDeepStrictEqual } from "node:util";
 import { messageOf } from "../../base/error-message.js";
+import { statusAs } from "../../clients/kube/kinds.js";
 import { type KubeObject, keyOf, prefix } from "../../clients/kube/object.js";
 import type { LocalApi } from "../../clouds/local/api/client.js";
 import type { BalancerInfo } from "../../clouds/local/api/protocol.js";
@@ -21,7 +22,7 @@ export function serviceController({ client, clock, log }: FeatureContext, api: L
   let sweptAt = Number.NEGATIVE_INFINITY;
 
   const setIngress = async (service: KubeObject, ingress: readonly object[] | null, signal: AbortSignal): Promise<void> => {
-    const now = (service.status as { loadBalancer?: { ingress?: unknown } } | undefined)?.loadBalancer?.ingress ?? null;
+    const now = statusAs("Service", service).loadBalancer?.ingress ?? null;
     if (isDeepStrictEqual(now, ingress)) return;
     const patch = { metadata: { uid: service.metadata.uid }, status: { loadBalancer: { ingress } } };
     must(await client.patch(keyOf(service), patch, { subresource: "status", signal }));

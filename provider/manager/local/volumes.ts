@@ -1,4 +1,6 @@
 // The controller side of the local cloud's CSI driver.
+
+import { specAs } from "../../clients/kube/kinds.js";
 import type { LocalApi } from "../../clouds/local/api/client.js";
 import { localDriver } from "../../clouds/local/api/protocol.js";
 import { isVolumeDisk } from "../../clouds/local/names.js";
@@ -8,19 +10,13 @@ import type { Controller, FeatureContext, FeatureFactory } from "../feature.js";
 import { apiOf, must } from "./access.js";
 import { attachmentController } from "./attachments.js";
 
-interface VolumeSpec {
-  readonly persistentVolumeReclaimPolicy?: string;
-  readonly csi?: { readonly driver: string; readonly volumeHandle: string };
-  readonly claimRef?: { readonly uid?: string };
-}
-
 /** Tells the API which disks Kubernetes would delete with their claims, for a destroy that finds the cluster dead. */
 export const reclaimController = ({ client }: FeatureContext, api: LocalApi): Controller => ({
   name: "reclaim-policies",
   watches: ["/api/v1/persistentvolumes"],
   everyMs: 30_000,
   async reconcile(signal) {
-    const volumes = must(await client.list("v1", "PersistentVolume", { signal })).map(({ spec }) => spec as VolumeSpec);
+    const volumes = must(await client.list("v1", "PersistentVolume", { signal })).map((volume) => specAs("PersistentVolume", volume));
     const ids = volumes.flatMap(({ csi, claimRef, persistentVolumeReclaimPolicy: policy }) =>
       csi?.driver === localDriver && policy === "Delete" && claimRef?.uid !== undefined ? [csi.volumeHandle] : [],
     );

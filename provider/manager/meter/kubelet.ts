@@ -1,5 +1,6 @@
 // Reads CPU counters and working sets from a kubelet's summary API. Its resource metrics would be smaller, but lack the pod's uid.
 import { isIPv6 } from "node:net";
+import { statusAs } from "../../clients/kube/kinds.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { failed, type Outcome, ok } from "../../clients/kube/outcome.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
@@ -18,10 +19,6 @@ interface ContainerStats {
 }
 interface Summary {
   readonly pods?: readonly { readonly podRef: { readonly uid: string }; readonly containers?: readonly ContainerStats[] }[];
-}
-interface NodeStatus {
-  readonly addresses?: readonly { readonly type: string; readonly address: string }[];
-  readonly daemonEndpoints?: { readonly kubeletEndpoint?: { readonly Port?: number } };
 }
 
 function samplesOf(containers: readonly ContainerStats[]): Readonly<Record<string, Sample>> {
@@ -42,7 +39,7 @@ function samplesOf(containers: readonly ContainerStats[]): Readonly<Record<strin
 export const kubeletReader =
   (transportTo: (endpoint: string) => Transport): ReadKubelet =>
   async (node, stop) => {
-    const { addresses = [], daemonEndpoints } = (node.status ?? {}) as NodeStatus;
+    const { addresses = [], daemonEndpoints } = statusAs("Node", node);
     const address = addresses.find(({ type }) => type === "InternalIP")?.address;
     if (address === undefined) return failed({ kind: "unreachable", message: "the Node has no InternalIP address" });
     const transport = transportTo(

@@ -4,6 +4,7 @@ import { memberSelector } from "../../../constructs/spec/hosted-names.js";
 import { isRecord } from "../../base/json.js";
 import { inParallel } from "../../base/parallel.js";
 import type { KubeClient } from "../../clients/kube/client.js";
+import { statusAs } from "../../clients/kube/kinds.js";
 import { configMap, type KubeObject } from "../../clients/kube/object.js";
 import { parseQuantity } from "../../clients/kube/quantity.js";
 import { moveConfigMap } from "../../cluster/hosted/move/request.js";
@@ -29,8 +30,8 @@ export interface ShardObservation {
   readonly unread: readonly string[];
 }
 
-const mibOf = ({ status }: KubeObject): number =>
-  Math.floor(parseQuantity((status as { readonly capacity?: { readonly storage?: string } } | undefined)?.capacity?.storage) / 2 ** 20);
+const mibOf = (claim: KubeObject): number =>
+  Math.floor(parseQuantity(statusAs("PersistentVolumeClaim", claim).capacity?.storage) / 2 ** 20);
 
 const byNamespace = (objects: readonly KubeObject[]): ReturnType<typeof groupBy> =>
   groupBy(objects, ({ metadata }) => metadata.namespace ?? "");

@@ -1,4 +1,6 @@
 // HonestManagedMachinePool is a node group in the service. Its MachinePool gives the size and the version.
+
+import { specAs } from "../../clients/kube/kinds.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { clusterNameOf, isInitialized } from "./control-plane.js";
 import { anyRole, clusterPath, type EksGroup, groupPath, issuesText } from "./eks.js";
@@ -37,9 +39,9 @@ export function configChange(
 /** Cluster API deletes a Node whose ID leaves the list, so an ID stays as long as its Node exists, even without the label. */
 const providerIds = (pool: Pool, nodes: readonly KubeObject[]): readonly string[] =>
   nodes
-    .flatMap(({ metadata, spec }) => {
-      const id = (spec as { providerID?: string } | undefined)?.providerID;
-      return id && (metadata.labels?.[nodeGroupLabel] === nameOf(pool) || pool.spec?.providerIDList?.includes(id)) ? [id] : [];
+    .flatMap((node) => {
+      const id = specAs("Node", node).providerID;
+      return id && (node.metadata.labels?.[nodeGroupLabel] === nameOf(pool) || pool.spec?.providerIDList?.includes(id)) ? [id] : [];
     })
     .sort();
 

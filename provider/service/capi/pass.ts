@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { KubeClient } from "../../clients/kube/client.js";
+import { dataOf } from "../../clients/kube/kinds.js";
 import { keyOf, secret } from "../../clients/kube/object.js";
 import { describeFailure, type Outcome } from "../../clients/kube/outcome.js";
 import { type Account, type Eks, EksError, eksClient } from "./eks.js";
@@ -48,7 +49,7 @@ export const condition = (type: string, holds: boolean, reason: string, message 
 export async function serviceOf({ client, signal, endpoint, region }: Pass, { metadata, spec }: ControlPlane): Promise<Eks> {
   const name = spec.credentialsSecretName;
   const found = must(await client.get(secret(name, metadata.namespace), { signal }), `read the Secret ${name}`);
-  const value = (key: string): string => atob((found?.data as Record<string, string> | undefined)?.[key] ?? "").trim();
+  const value = (key: string): string => atob(dataOf(found)[key] ?? "").trim();
   const accessKeyId = value("AWS_ACCESS_KEY_ID");
   const secretAccessKey = value("AWS_SECRET_ACCESS_KEY");
   const sessionToken = value("AWS_SESSION_TOKEN");

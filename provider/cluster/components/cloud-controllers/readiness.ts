@@ -1,5 +1,6 @@
 // Waits until the cloud's controllers run, so that a wrong image or credential shows in the apply and not at the first Service or claim.
 import type { KubeClient } from "../../../clients/kube/client.js";
+import { statusAs } from "../../../clients/kube/kinds.js";
 import { systemNamespace } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
@@ -9,13 +10,6 @@ import { daemonSetNames } from "./workload.js";
 
 /** Enough to pull five images. */
 const limitMs = 300_000;
-
-interface DaemonSetStatus {
-  readonly observedGeneration?: number;
-  readonly desiredNumberScheduled?: number;
-  readonly updatedNumberScheduled?: number;
-  readonly numberAvailable?: number;
-}
 
 /** null once each installed controller has an available pod of its current version; otherwise the reason for a warning. */
 export async function awaitControllers(client: KubeClient, options: OperationOptions): Promise<Outcome<string | null>> {
@@ -37,7 +31,7 @@ export async function awaitControllers(client: KubeClient, options: OperationOpt
         reason = `${name} has no running pod of its current version; see kubectl -n ${systemNamespace} logs deployment/${name} --all-containers`;
         return ok(notYet(reason));
       }
-      const status = (found.value.status ?? {}) as DaemonSetStatus;
+      const status = statusAs("DaemonSet", found.value);
       const { observedGeneration = 0, desiredNumberScheduled = 0, updatedNumberScheduled = 0, numberAvailable = 0 } = status;
       const old = desiredNumberScheduled - updatedNumberScheduled;
       if (observedGeneration >= (found.value.metadata.generation ?? 1) && numberAvailable > old) continue;

@@ -1,5 +1,6 @@
 // Finds drains that a PodDisruptionBudget blocks. Pure.
 import { drainBlocked } from "../../../clients/kube/event.js";
+import { specAs, statusAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { drainingAnnotation, isUnschedulable } from "../../lifecycle/facts/node-status.js";
 import type { Evidence, Finding } from "./evidence.js";
@@ -29,7 +30,7 @@ function blockedNow({ nodes, pods, budgets }: Evidence): readonly Finding[] {
   return nodes.filter(isUnschedulable).flatMap((node) => {
     const name = node.metadata.name;
     const kept = pods
-      .filter((pod) => (pod.spec as { nodeName?: string } | undefined)?.nodeName === name && !isNotEvicted(pod))
+      .filter((pod) => specAs("Pod", pod).nodeName === name && !isNotEvicted(pod))
       .flatMap((pod) => {
         const budget = blocking.find((b) => b.metadata.namespace === pod.metadata.namespace && matches(b.spec?.selector, pod));
         return budget ? [{ pod, budget }] : [];
@@ -77,9 +78,9 @@ function blockedRecently({ events, now, nodes }: Evidence): readonly Finding[] {
   }));
 }
 
-function isNotEvicted({ metadata, status }: KubeObject): boolean {
-  const phase = (status as { phase?: string } | undefined)?.phase;
-  return (metadata.ownerReferences ?? []).some((owner) => owner.kind === "DaemonSet") || phase === "Succeeded" || phase === "Failed";
+function isNotEvicted(pod: KubeObject): boolean {
+  const { phase } = statusAs("Pod", pod);
+  return (pod.metadata.ownerReferences ?? []).some((owner) => owner.kind === "DaemonSet") || phase === "Succeeded" || phase === "Failed";
 }
 
 /** Kubernetes label selector semantics: an empty selector matches all pods in the namespace. */

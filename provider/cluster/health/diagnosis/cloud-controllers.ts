@@ -1,12 +1,9 @@
 // Findings about the cloud's load balancer controller and CSI driver when their containers keep exiting. Pure.
+
+import type { ContainerStatus } from "kubernetes-types/core/v1.js";
+import { statusAs } from "../../../clients/kube/kinds.js";
 import { daemonSetNames } from "../../components/cloud-controllers/workload.js";
 import type { Evidence, Finding } from "./evidence.js";
-
-interface ContainerStatus {
-  readonly name: string;
-  readonly state?: { readonly waiting?: { readonly reason?: string } };
-  readonly lastState?: { readonly terminated?: { readonly exitCode?: number; readonly message?: string } };
-}
 
 /** The message is the end of the container's log. */
 function lastWords({ lastState }: ContainerStatus): string {
@@ -18,10 +15,10 @@ export function ofCloudControllers({ pods }: Evidence): readonly Finding[] {
   return Object.values(daemonSetNames).flatMap((name): readonly Finding[] => {
     const evidence = pods
       .filter(({ metadata }) => metadata.namespace === "kube-system" && metadata.labels?.["app.kubernetes.io/name"] === name)
-      .flatMap(({ metadata, status }) =>
-        ((status as { containerStatuses?: readonly ContainerStatus[] } | undefined)?.containerStatuses ?? [])
+      .flatMap((pod) =>
+        (statusAs("Pod", pod).containerStatuses ?? [])
           .filter(({ state }) => state?.waiting?.reason === "CrashLoopBackOff")
-          .map((container) => `${metadata.name}, container ${container.name}: ${lastWords(container)}`),
+          .map((container) => `${pod.metadata.name}, container ${container.name}: ${lastWords(container)}`),
       );
     if (evidence.length === 0) return [];
     const fix = [

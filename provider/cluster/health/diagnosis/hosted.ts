@@ -1,5 +1,6 @@
 // Findings about a hosted control plane, from its pods in the management cluster. They can be read while the cluster's own API is down.
 import { memberLetters, memberObject } from "../../../../constructs/spec/hosted-names.js";
+import { statusAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { describeFailure } from "../../../clients/kube/outcome.js";
 import type { State } from "../../../terraform/runner/state.js";
@@ -27,18 +28,6 @@ export const readHosted = (state: State, cluster: string, signal: AbortSignal): 
     }),
   );
 
-interface Container {
-  readonly name: string;
-  readonly state?: { readonly waiting?: { readonly reason?: string; readonly message?: string } };
-  readonly lastState?: { readonly terminated?: { readonly reason?: string } };
-}
-
-interface PodStatus {
-  readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
-  readonly initContainerStatuses?: readonly Container[];
-  readonly containerStatuses?: readonly Container[];
-}
-
 interface Trouble {
   readonly what: string;
   readonly fix: string;
@@ -48,7 +37,7 @@ interface Trouble {
 function troubleOf(pod: KubeObject | undefined, said: string, { namespace }: HostedReport): Trouble | null {
   const inManagement = `In the management cluster, run kubectl -n ${namespace}`;
   if (pod === undefined) return { what: "has no pod", fix: `Run terraform apply. ${inManagement} get statefulsets,events.` };
-  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = (pod.status ?? {}) as PodStatus;
+  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = statusAs("Pod", pod);
   const condition = (type: string) => conditions.find((one) => one.type === type);
   if (condition("Ready")?.status === "True") return null;
   if (condition("PodScheduled")?.status === "False")

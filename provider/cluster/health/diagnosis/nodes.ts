@@ -1,5 +1,6 @@
 // Findings from Node objects: etcd members, disks, clocks, certificates and the pod network. Pure.
 
+import { statusAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { agentStatus, certificatesReport, isLockedOut, readiness } from "../../lifecycle/facts/node-status.js";
 import { healthReports } from "../status/agent-reports.js";
@@ -9,11 +10,6 @@ import { bootReasons, reportsFullDisk } from "./node-messages.js";
 
 /** Agents report every 15 s. A report this far in the future comes from a wrong clock. */
 const aheadMs = 60_000;
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly message?: string;
-}
 
 export function ofNodes(evidence: Evidence): readonly Finding[] {
   if (evidence.refused !== null) return ofAuthorities(evidence);
@@ -74,7 +70,7 @@ const ofAuthorities = ({ authorities, now }: Evidence): readonly Finding[] =>
     }));
 
 function ofDisk(node: KubeObject): readonly Finding[] {
-  const { conditions = [] } = (node.status ?? {}) as { conditions?: readonly Condition[] };
+  const { conditions = [] } = statusAs("Node", node);
   const stage = agentStatus(node)?.stage ?? "";
   const name = node.metadata.name;
   const observations = [

@@ -1,38 +1,11 @@
 // Findings from pods and their controllers: images, the mirror, the pod network and cluster DNS. Pure.
+
+import type { EventFields } from "../../../clients/kube/kinds.js";
+import { asEvent, containerStatusesOf, specAs, statusAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { isMemberNode } from "../../lifecycle/facts/member-reports.js";
 import { type Evidence, type Finding, networkFix, reinstallAdvice } from "./evidence.js";
 import { isRefusedAddress, refusedAddress } from "./refused-address.js";
-
-interface Waiting {
-  readonly reason?: string;
-  readonly message?: string;
-}
-interface Pod {
-  readonly spec?: { readonly nodeName?: string };
-  readonly status?: {
-    readonly phase?: string;
-    readonly reason?: string;
-    readonly message?: string;
-    readonly initContainerStatuses?: readonly { readonly image?: string; readonly state?: { readonly waiting?: Waiting } }[];
-    readonly containerStatuses?: readonly { readonly image?: string; readonly state?: { readonly waiting?: Waiting } }[];
-  };
-}
-interface Event {
-  readonly reason?: string;
-  readonly message?: string;
-  readonly involvedObject?: { readonly kind?: string; readonly namespace?: string; readonly name?: string };
-  readonly lastTimestamp?: string | null;
-  readonly eventTime?: string | null;
-}
-interface Workload {
-  readonly spec?: { readonly replicas?: number };
-  readonly status?: {
-    readonly availableReplicas?: number;
-    readonly desiredNumberScheduled?: number;
-    readonly numberAvailable?: number;
-  };
-}
 
 const pulling = /^(ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull|RegistryUnavailable|ImageInspectError)$/;
 /** Errors in reaching the registry, as opposed to errors that the registry returns. */
@@ -43,7 +16,7 @@ const freshMs = 30 * 60_000;
 
 const oneLine = (text: string): string => text.replace(/\s+/g, " ").trim().slice(0, 300);
 const named = ({ metadata }: KubeObject): string => `${metadata.namespace ?? "default"}/${metadata.name}`;
-const at = (event: Event): number => Date.parse(event.lastTimestamp ?? event.eventTime ?? "") || 0;
+const at = (event: EventFields): number => Date.parse(event.lastTimestamp ?? event.eventTime ?? "") || 0;
 
 export function ofPods(evidence: Evidence): readonly Finding[] {
   if (evidence.refused !== null) return [];
@@ -56,13 +29,14 @@ export function ofPods(evidence: Evidence): readonly Finding[] {
 }
 
 const withoutNetwork = (node: KubeObject): boolean =>
-  ((node.status as { conditions?: readonly { type: string; status: string; message?: string }[] } | undefined)?.conditions ?? []).some(
+  (statusAs("Node", node).conditions ?? []).some(
     (c) => c.type === "Ready" && c.status === "False" && /cni|NetworkReady=false/i.test(c.message ?? ""),
   );
 
 /** Recent warnings about a pod, newest first. */
-const eventsOf = (pod: KubeObject, { events, now }: Evidence): readonly Event[] =>
-  (events as readonly (KubeObject & Event)[])
+const eventsOf = (pod: KubeObject, { events, now }: Evidence): readonly EventFields[] =>
+  events
+    .map(asEvent)
     .filter(
       (e) =>
         e.involvedObject?.name === pod.metadata.name && (e.involvedObject.namespace ?? "default") === (pod.metadata.namespace ?? "default"),
@@ -70,21 +44,17 @@ const eventsOf = (pod: KubeObject, { events, now }: Evidence): readonly Event[] 
     .filter((e) => now - at(e) < freshMs)
     .sort((a, b) => at(b) - at(a));
 
-const pullingContainer = ({ status }: Pod) =>
-  [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].find((c) =>
-    pulling.test(c.state?.waiting?.reason ?? ""),
-  );
+const pullingContainer = (pod: KubeObject) => containerStatusesOf(pod).find((c) => pulling.test(c.state?.waiting?.reason ?? ""));
 
 /** A pod whose sandbox image is refused has no container that waits for an image. */
-function isRefused(pod: KubeObject & Pod, evidence: Evidence): boolean {
+function isRefused(pod: KubeObject, evidence: Evidence): boolean {
   const waiting = pullingContainer(pod)?.state?.waiting;
-  if (!waiting && pod.status?.phase !== "Pending") return false;
+  if (!waiting && statusAs("Pod", pod).phase !== "Pending") return false;
   return [waiting, ...eventsOf(pod, evidence)].some((one) => isRefusedAddress(one?.message ?? ""));
 }
 
 function ofImages(evidence: Evidence): readonly Finding[] {
-  const { mirrors } = evidence;
-  const pods = evidence.pods as readonly (KubeObject & Pod)[];
+  const { mirrors, pods } = evidence;
   const refused = pods.filter((pod) => isRefused(pod, evidence));
   const failing = pods.flatMap((pod) => {
     const waits = refused.includes(pod) ? undefined : pullingContainer(pod);
@@ -98,7 +68,7 @@ function ofImages(evidence: Evidence): readonly Finding[] {
     // "Back-off pulling image" alone does not say why
     const why =
       messages.find((message) => /failed to|error/i.test(message)) ?? messages.find(Boolean) ?? waits.state?.waiting?.reason ?? "";
-    return [{ pod: named(pod), node: pod.spec?.nodeName ?? "no node", image: waits.image ?? "", why: oneLine(why) }];
+    return [{ pod: named(pod), node: specAs("Pod", pod).nodeName ?? "no node", image: waits.image ?? "", why: oneLine(why) }];
   });
   const byMirror = failing.filter(
     ({ why }) =>
@@ -110,7 +80,7 @@ function ofImages(evidence: Evidence): readonly Finding[] {
   const others = failing.filter((f) => !byMirror.includes(f));
   const lines = (all: typeof failing): readonly string[] => all.slice(0, 5).map(({ pod, node, why }) => `${pod} on ${node}: ${why}`);
   const unreachable = others.filter(({ why }) => connectionError.test(why));
-  const nodes = refused.map(({ spec }) => spec?.nodeName ?? "no node");
+  const nodes = refused.map((pod) => specAs("Pod", pod).nodeName ?? "no node");
   const waiting = refused.slice(0, 5).map((pod, n) => `${named(pod)} on ${nodes[n]} waits for an image`);
   return [
     ...(refused.length === 0 ? [] : [refusedAddress(nodes, waiting)]),
@@ -148,16 +118,16 @@ function ofImages(evidence: Evidence): readonly Finding[] {
 function ofNetwork(evidence: Evidence, imagesFail: boolean): readonly Finding[] {
   const { workloads, cni } = evidence;
   const fix = [networkFix(cni)];
-  const stuck = (evidence.pods as readonly (KubeObject & Pod)[]).flatMap((pod) => {
+  const stuck = evidence.pods.flatMap((pod) => {
     const event =
-      pod.status?.phase === "Pending" &&
+      statusAs("Pod", pod).phase === "Pending" &&
       eventsOf(pod, evidence).find((e) => e.reason === "FailedCreatePodSandBox" && sandbox.test(e.message ?? ""));
-    return event ? [`${named(pod)} on ${pod.spec?.nodeName ?? "no node"}: ${oneLine(event.message ?? "")}`] : [];
+    return event ? [`${named(pod)} on ${specAs("Pod", pod).nodeName ?? "no node"}: ${oneLine(event.message ?? "")}`] : [];
   });
-  const daemon = (workloads as readonly (KubeObject & Workload)[] | null)?.find((w) => w.kind === "DaemonSet" && w.metadata.name === cni);
+  const daemon = workloads?.find((w) => w.kind === "DaemonSet" && w.metadata.name === cni);
   // Calico runs in a namespace of its own.
   const missing = (cni === "kube-router" || cni === "cilium") && workloads !== null && daemon === undefined;
-  const behind = (daemon?.status?.desiredNumberScheduled ?? 0) - (daemon?.status?.numberAvailable ?? 0);
+  const behind = (statusAs("DaemonSet", daemon).desiredNumberScheduled ?? 0) - (statusAs("DaemonSet", daemon).numberAvailable ?? 0);
   return [
     ...(stuck.length === 0
       ? []
@@ -179,7 +149,7 @@ function ofNetwork(evidence: Evidence, imagesFail: boolean): readonly Finding[] 
             cause: "cni" as const,
             // The cause may be an image pull, which has its own finding.
             sureness: imagesFail ? ("possible" as const) : ("likely" as const),
-            text: `${cni} is not running on ${behind} of ${daemon?.status?.desiredNumberScheduled} nodes.`,
+            text: `${cni} is not running on ${behind} of ${statusAs("DaemonSet", daemon).desiredNumberScheduled} nodes.`,
             evidence: [],
             fix,
           },
@@ -190,10 +160,10 @@ function ofNetwork(evidence: Evidence, imagesFail: boolean): readonly Finding[] 
 
 function ofDns({ workloads }: Evidence, networkFails: boolean, imagesFail: boolean): readonly Finding[] {
   if (workloads === null) return [];
-  const dns = (workloads as readonly (KubeObject & Workload)[]).find((w) => w.kind === "Deployment" && w.metadata.name === "coredns");
-  const available = dns?.status?.availableReplicas ?? 0;
+  const dns = workloads.find((w) => w.kind === "Deployment" && w.metadata.name === "coredns");
+  const available = statusAs("Deployment", dns).availableReplicas ?? 0;
   if (dns && available > 0) return [];
-  const wanted = dns?.spec?.replicas ?? 1;
+  const wanted = specAs("Deployment", dns).replicas ?? 1;
   const removed = dns === undefined || wanted === 0;
   return [
     {
@@ -212,8 +182,8 @@ function ofDns({ workloads }: Evidence, networkFails: boolean, imagesFail: boole
 }
 
 const ofEviction = ({ pods }: Evidence): readonly Finding[] => {
-  const evicted = (pods as readonly (KubeObject & Pod)[]).filter(
-    (p) => p.status?.reason === "Evicted" && /ephemeral-storage|inodes|imagefs|nodefs/i.test(p.status.message ?? ""),
+  const evicted = pods.filter(
+    (p) => statusAs("Pod", p).reason === "Evicted" && /ephemeral-storage|inodes|imagefs|nodefs/i.test(statusAs("Pod", p).message ?? ""),
   );
   if (evicted.length === 0) return [];
   return [
@@ -221,7 +191,9 @@ const ofEviction = ({ pods }: Evidence): readonly Finding[] => {
       cause: "disk",
       sureness: "likely",
       text: "Pods were evicted because a node's disk was full.",
-      evidence: evicted.slice(0, 5).map((p) => `${named(p)} on ${p.spec?.nodeName ?? "no node"}: ${oneLine(p.status?.message ?? "")}`),
+      evidence: evicted
+        .slice(0, 5)
+        .map((p) => `${named(p)} on ${specAs("Pod", p).nodeName ?? "no node"}: ${oneLine(statusAs("Pod", p).message ?? "")}`),
       fix: ["Free space on that node or increase disk_size, then delete the evicted pods."],
     },
   ];

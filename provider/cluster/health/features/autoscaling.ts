@@ -1,13 +1,13 @@
 // The machine pools and the Cluster Autoscaler, for status and doctor. What the manager cannot do is in its own health report.
 import { autoscalerContainer, autoscalerName } from "../../../clients/kube/autoscaler.js";
 import type { KubeClient } from "../../../clients/kube/client.js";
+import { containerStatusesOf } from "../../../clients/kube/kinds.js";
 import { managerLabel } from "../../../clients/kube/manager.js";
 import { type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
 import { type MachineRecord, sizeOf } from "../../autoscaling/ledger.js";
 import { nodeNameOf } from "../../autoscaling/names.js";
 import { progressOf } from "../../autoscaling/progress.js";
 import { listPools, type StoredPool } from "../../autoscaling/store.js";
-import { record } from "../../lifecycle/facts/node-status.js";
 import { factsLimitMs } from "../../lifecycle/facts/read.js";
 import type { Finding } from "../diagnosis/evidence.js";
 import { short, table } from "../status/format.js";
@@ -73,10 +73,9 @@ function poolReport(pool: StoredPool, nodes: readonly KubeObject[], now: number)
 }
 
 function containerState(pods: readonly KubeObject[]): string {
-  const states = pods.map(({ status }) => {
-    const containers = (record(status).containerStatuses ?? []) as readonly Readonly<Record<string, unknown>>[];
-    const { running, waiting, terminated } = record(containers.find(({ name }) => name === autoscalerContainer)?.state);
-    return running ? "Running" : String(record(waiting ?? terminated).reason ?? "Pending");
+  const states = pods.map((pod) => {
+    const { running, waiting, terminated } = containerStatusesOf(pod).find(({ name }) => name === autoscalerContainer)?.state ?? {};
+    return running ? "Running" : ((waiting ?? terminated)?.reason ?? "Pending");
   });
   return states.includes("Running") ? "Running" : (states[0] ?? "Missing");
 }

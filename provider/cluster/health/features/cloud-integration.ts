@@ -1,5 +1,6 @@
 // The managers of a cluster, and its load balancers and volumes, for status and doctor.
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { statusAs } from "../../../clients/kube/kinds.js";
 import { managerLabel, managerLeaseKey, managerReport } from "../../../clients/kube/manager.js";
 import { type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
 import type { State } from "../../../terraform/runner/state.js";
@@ -53,7 +54,8 @@ async function readManagers(client: KubeClient, call: CallOptions): Promise<read
 }
 
 const waitsFor = (driver: string | undefined) => (claim: KubeObject) =>
-  record(claim.status).phase === "Pending" && claim.metadata.annotations?.["volume.kubernetes.io/storage-provisioner"] === driver;
+  statusAs("PersistentVolumeClaim", claim).phase === "Pending" &&
+  claim.metadata.annotations?.["volume.kubernetes.io/storage-provisioner"] === driver;
 
 async function readIntegration(
   client: KubeClient,

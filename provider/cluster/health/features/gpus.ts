@@ -1,7 +1,8 @@
 // The GPUs of the nodes of GPU node groups, for status and doctor.
 import { gpuLabel, gpuRuntimeLabel } from "../../../../constructs/spec/gpu.js";
+import { statusAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
-import { readiness, record } from "../../lifecycle/facts/node-status.js";
+import { readiness } from "../../lifecycle/facts/node-status.js";
 import { allocatable } from "../../lifecycle/membership/devices.js";
 import type { Evidence, Finding } from "../diagnosis/evidence.js";
 import { table } from "../status/format.js";
@@ -18,7 +19,7 @@ export interface GpuReport {
 }
 
 function reportOf(node: KubeObject): GpuReport {
-  const names = Object.keys((node.status as { allocatable?: object } | undefined)?.allocatable ?? {});
+  const names = Object.keys(statusAs("Node", node).allocatable ?? {});
   const extended = names.filter((name) => name.includes("/") && allocatable(node, name) > 0).sort();
   return {
     node: node.metadata.name,
@@ -72,7 +73,7 @@ const withRuntime = (node: string): Explanation => ({
 
 /** A Node does not show whether its group uses the operator or waits for a rolling update, so the fix covers both. */
 function withoutRuntime(node: string, object: KubeObject | undefined): Explanation {
-  const osImage = String(record(record(object?.status).nodeInfo).osImage ?? "");
+  const osImage = statusAs("Node", object).nodeInfo?.osImage ?? "";
   const lacksDriver = osImage !== "" && !hasDriverImage.test(osImage);
   return {
     sureness: "possible",

@@ -1,8 +1,10 @@
 // The `pods` check: starts the test pods and explains why one does not start.
 
+import type { PodStatus } from "kubernetes-types/core/v1.js";
+import type { EventFields } from "../../../clients/kube/kinds.js";
+import { asEvent, specAs, statusAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
 import { describeFailure, type Failure } from "../../../clients/kube/outcome.js";
-import { record, string } from "../../lifecycle/facts/node-status.js";
 import { apiProblem, type Context, callOptions, mapLimited, must, persist } from "./context.js";
 import { defaultImages, inspectorPod, probePod, probePort, serviceAccount } from "./manifests.js";
 import { namespaceObject } from "./namespace.js";
@@ -36,14 +38,8 @@ interface Reason {
   readonly reason?: string;
   readonly message?: string;
 }
-interface PodStatus extends Reason {
-  readonly phase?: string;
-  readonly podIP?: string;
-  readonly conditions?: readonly { readonly type: string; readonly status: string }[];
-  readonly containerStatuses?: readonly { readonly state?: { readonly waiting?: Reason; readonly terminated?: Reason } }[];
-}
 
-const statusOf = (pod: KubeObject | undefined): PodStatus => record(pod?.status);
+const statusOf = (pod: KubeObject | undefined): PodStatus => statusAs("Pod", pod);
 const isReady = ({ conditions = [], podIP }: PodStatus): boolean =>
   podIP !== undefined && conditions.some(({ type, status }) => type === "Ready" && status === "True");
 const stateOf = (status: PodStatus): Reason => {
@@ -106,16 +102,10 @@ async function awaitPods(context: Context, names: readonly string[]): Promise<Re
   }
 }
 
-interface PodEvent extends Reason {
-  readonly type?: string;
-  readonly lastTimestamp?: string;
-  readonly involvedObject?: { readonly name?: string };
-}
-
 /** Oldest first. Events only add detail, so a failure to list them is no failure of the check. */
-async function readEvents(context: Context): Promise<readonly PodEvent[]> {
+async function readEvents(context: Context): Promise<readonly EventFields[]> {
   const listed = await context.client.list("v1", "Event", { ...callOptions(context), namespace: context.namespace });
-  const events: readonly PodEvent[] = listed.ok ? listed.value.map(record) : [];
+  const events: readonly EventFields[] = listed.ok ? listed.value.map(asEvent) : [];
   return events.toSorted((a, b) => (a.lastTimestamp ?? "").localeCompare(b.lastTimestamp ?? ""));
 }
 
@@ -123,8 +113,7 @@ async function readEvents(context: Context): Promise<readonly PodEvent[]> {
 async function kubeRouterImage(context: Context): Promise<string | null> {
   const key = { apiVersion: "apps/v1", kind: "DaemonSet", namespace: systemNamespace, name: "kube-router" };
   const daemonSet = await must(context, (call) => context.client.get(key, call));
-  const { containers } = record(record(record(daemonSet?.spec).template).spec);
-  return Array.isArray(containers) ? string(record(containers[0]).image) : null;
+  return specAs("DaemonSet", daemonSet).template?.spec?.containers?.[0]?.image ?? null;
 }
 
 export async function startPods(context: Context, nodes: readonly TargetNode[], images: Images): Promise<Started> {

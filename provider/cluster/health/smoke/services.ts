@@ -1,15 +1,15 @@
 // The `services` check: every probe reaches a new Service, and the API through its Service.
 
 import { count } from "../../../base/plural.js";
+import { specAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
-import { record, string } from "../../lifecycle/facts/node-status.js";
 import { connectTcp, isOk, notRun } from "./commands.js";
 import { attemptAll, type Context, must } from "./context.js";
 import { service, serviceName, servicePort } from "./manifests.js";
 import type { Probe } from "./pods.js";
 import { type Problem, type Verdict, verdictOf } from "./result.js";
 
-const clusterIpOf = (object: KubeObject | undefined): string => string(record(object?.spec).clusterIP) ?? "";
+const clusterIpOf = (object: KubeObject | undefined): string => specAs("Service", object).clusterIP ?? "";
 
 /** Returns the cluster IP. The backend is on a worker where there is one, as workloads are. */
 export async function createService(context: Context, probes: readonly Probe[]): Promise<string> {

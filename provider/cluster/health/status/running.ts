@@ -1,5 +1,6 @@
 // The component versions that are running, read from the pods in kube-system.
 import type { KubeClient } from "../../../clients/kube/client.js";
+import { specAs, statusAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { factsLimitMs } from "../../lifecycle/facts/read.js";
 
@@ -9,20 +10,16 @@ export interface RunningVersions {
   readonly proxies: Readonly<Record<string, string>>;
 }
 
-interface Pod {
-  readonly spec?: { readonly nodeName?: string; readonly containers?: readonly { readonly name: string; readonly image?: string }[] };
-  readonly status?: { readonly phase?: string };
-}
-
 const versionOf = (image: string | undefined): string | undefined => /:v?(\d+\.\d+\.\d+[^@:/]*)(@|$)/.exec(image ?? "")?.[1];
 
 export function runningVersions(pods: readonly KubeObject[]): RunningVersions {
   const of = (container: string): Readonly<Record<string, string>> =>
     Object.fromEntries(
-      (pods as readonly (KubeObject & Pod)[]).flatMap(({ spec, status, metadata }) => {
-        const version = versionOf(spec?.containers?.find((c) => c.name === container)?.image);
-        const runs = status?.phase === "Running" && metadata.deletionTimestamp === undefined;
-        return version !== undefined && spec?.nodeName !== undefined && runs ? [[spec.nodeName, version]] : [];
+      pods.flatMap((pod) => {
+        const spec = specAs("Pod", pod);
+        const version = versionOf(spec.containers?.find((c) => c.name === container)?.image);
+        const runs = statusAs("Pod", pod).phase === "Running" && pod.metadata.deletionTimestamp === undefined;
+        return version !== undefined && spec.nodeName !== undefined && runs ? [[spec.nodeName, version]] : [];
       }),
     );
   return { apiServers: of("kube-apiserver"), proxies: of("kube-proxy") };

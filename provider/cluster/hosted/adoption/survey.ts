@@ -1,6 +1,7 @@
 // Reads how a kubeadm cluster is set up. The flags come from the static pods, because kubeadm's ConfigMap misses edits of the manifests.
 import { parse } from "yaml";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { specAs, statusAs } from "../../../clients/kube/kinds.js";
 import { markerFrom, markerKey } from "../../../clients/kube/marker.js";
 import { configMap, type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
@@ -66,9 +67,9 @@ function flagsIn(words: readonly string[]): Readonly<Record<string, string>> {
 function staticPod(pod: KubeObject): readonly StaticPod[] {
   const component = components.find((name) => name === pod.metadata.labels?.component);
   if (component === undefined || pod.metadata.namespace !== systemNamespace || pod.metadata.labels?.tier !== "control-plane") return [];
-  const container = record(list(record(pod.spec).containers)[0]);
-  const flags = flagsIn([...list(container.command), ...list(container.args)].map(String));
-  return [{ component, node: String(record(pod.spec).nodeName), ready: isReady(pod), version: versionIn(string(container.image)), flags }];
+  const { command = [], args = [], image = null } = specAs("Pod", pod).containers?.[0] ?? {};
+  const flags = flagsIn([...command, ...args]);
+  return [{ component, node: specAs("Pod", pod).nodeName ?? "", ready: isReady(pod), version: versionIn(image), flags }];
 }
 
 const surveyedNode = (node: KubeObject): SurveyedNode => ({
@@ -76,7 +77,7 @@ const surveyedNode = (node: KubeObject): SurveyedNode => ({
   controlPlane: isControlPlane(node),
   ready: isReady(node),
   version: versionIn(kubeletVersion(node)),
-  addresses: list(record(node.status).addresses).flatMap((one) => (record(one).type === "InternalIP" ? String(record(one).address) : [])),
+  addresses: (statusAs("Node", node).addresses ?? []).flatMap(({ type, address }) => (type === "InternalIP" ? address : [])),
 });
 
 /** null if the ConfigMap or its key is missing, or is not YAML. */

@@ -1,10 +1,11 @@
 // Reads the members of a hosted control plane from the management cluster.
 import { hostedLabels, type MemberLetter, memberLetters, memberName, memberSelector } from "../../../../constructs/spec/hosted-names.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { conditionOf, containerStatusesOf, hasCondition, specAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { readMemberNodes } from "../../lifecycle/facts/member-reports.js";
-import { agentStatus, readiness, record, string } from "../../lifecycle/facts/node-status.js";
+import { agentStatus, readiness, string } from "../../lifecycle/facts/node-status.js";
 import type { Placement } from "./input.js";
 import { revisionLabel } from "./layout.js";
 
@@ -28,25 +29,22 @@ export const ownObjects = Object.entries(memberSelector)
   .map(([label, value]) => `${label}=${value}`)
   .join(",");
 
-const items = (value: unknown): readonly Readonly<Record<string, unknown>>[] => (Array.isArray(value) ? value.map(record) : []);
-const lastLine = (text: unknown): string => (string(text) ?? "").trim().split("\n").at(-1)?.slice(-300) ?? "";
+const lastLine = (text = ""): string => text.trim().split("\n").at(-1)?.slice(-300) ?? "";
 
 function unreadyReason(pod: KubeObject | undefined, report: KubeObject | undefined): string | null {
   if (pod === undefined) return "it has no pod; see kubectl describe statefulset";
   if (pod.metadata.deletionTimestamp) return "its pod is terminating";
-  const status = record(pod.status);
-  const condition = (type: string) => items(status.conditions).find((one) => one.type === type);
-  if (condition("Ready")?.status === "True") return null;
-  if (condition("PodScheduled")?.status === "False") return `its pod is not scheduled: ${lastLine(condition("PodScheduled")?.message)}`;
-  const containers = [...items(status.initContainerStatuses), ...items(status.containerStatuses)];
+  if (hasCondition(pod, "Ready")) return null;
+  const scheduled = conditionOf(pod, "PodScheduled");
+  if (scheduled?.status === "False") return `its pod is not scheduled: ${lastLine(scheduled.message)}`;
+  const containers = containerStatusesOf(pod);
   for (const { name, state, lastState, ready } of containers) {
-    const waiting = record(record(state).waiting);
-    const ended = record(record(state).terminated ?? record(lastState).terminated);
-    if (ready !== true && ended.reason) return `${name} ended with ${ended.reason}: ${lastLine(ended.message)}`;
-    if (waiting.message) return `${name} waits with ${waiting.reason}: ${lastLine(waiting.message)}`;
+    const ended = state?.terminated ?? lastState?.terminated;
+    if (!ready && ended?.reason) return `${name} ended with ${ended.reason}: ${lastLine(ended.message)}`;
+    if (state?.waiting?.message) return `${name} waits with ${state.waiting.reason}: ${lastLine(state.waiting.message)}`;
   }
   const etcd = containers.find(({ name }) => name === "etcd");
-  if (record(etcd?.state).running && etcd?.started !== true) return "its etcd is a learner or has no quorum";
+  if (etcd?.state?.running && etcd.started !== true) return "its etcd is a learner or has no quorum";
   const isCurrent = report !== undefined && agentStatus(report)?.machineId === pod.metadata.uid;
   return isCurrent && !readiness(report).ready ? readiness(report).reason.replace(/^Member: /, "") : "its pod is starting";
 }
@@ -69,9 +67,9 @@ export async function readMembers(client: KubeClient, place: Placement, call: Ca
       const pod = pods.value.find(isIt);
       const name = memberName(place.cluster, place.shard, letter);
       if (statefulSet === undefined) return [];
-      const template = record(record(statefulSet.spec).template);
-      const revisionIn = (of: Readonly<Record<string, unknown>>) => string(record(record(of.metadata).labels)[revisionLabel]);
-      const image = items(record((pod ?? template).spec).containers)[0]?.image;
+      const { template = {} } = specAs("StatefulSet", statefulSet);
+      const revisionIn = (of: KubeObject | typeof template) => of.metadata?.labels?.[revisionLabel] ?? null;
+      const image = (pod ? specAs("Pod", pod) : template.spec)?.containers?.[0]?.image;
       const report = reports.value.find(({ metadata }) => metadata.name === name);
       return {
         letter,

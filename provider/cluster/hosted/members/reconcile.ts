@@ -1,6 +1,7 @@
 // Brings a hosted control plane to its desired state. Every step starts from what the management cluster has, so an apply that was
 // interrupted continues where it stopped.
 import { type MemberLetter, memberName } from "../../../../constructs/spec/hosted-names.js";
+import { statusAs } from "../../../clients/kube/kinds.js";
 import { keyOf, secret } from "../../../clients/kube/object.js";
 import { isNotFound, type Outcome, ok, withContext } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
@@ -55,7 +56,7 @@ function restart(operation: Reconciling, letter: MemberLetter, force: boolean): 
       if (!members.ok) return members;
       const { pod, revision, statefulSet } = members.value.find((member) => member.letter === letter) ?? {};
       // Until the controller has seen the new template, it would create another pod from the old one.
-      const observed = Number(record(statefulSet?.status).observedGeneration ?? 0);
+      const observed = statusAs("StatefulSet", statefulSet).observedGeneration ?? 0;
       if (observed < (statefulSet?.metadata.generation ?? 0)) return ok(notYet("the StatefulSet controller has not seen the update"));
       if (!pod || pod.metadata.deletionTimestamp || revision === operation.revision.revision) return ok(done(undefined));
       const others = force ? "" : describeUnready(members.value.filter((member) => member.letter !== letter));

@@ -1,5 +1,6 @@
 // The members' volumes. They are retained, so that deleting a claim or the namespace by mistake loses no data.
 import { hostedLabels, type MemberLetter } from "../../../../constructs/spec/hosted-names.js";
+import { specAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, keyOf } from "../../../clients/kube/object.js";
 import { isNotFound, type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
@@ -23,7 +24,7 @@ const volumeKey = (name: string) => ({ apiVersion: "v1", kind: "PersistentVolume
 /** Returns the volume's name, or null if there is none or it was made by hand: no provisioner would delete that. */
 function setPolicy(operation: Operation, claim: KubeObject, policy: "Retain" | "Delete"): Promise<Outcome<string | null>> {
   const { client, signal } = operation;
-  const name = string(record(claim.spec).volumeName);
+  const name = specAs("PersistentVolumeClaim", claim).volumeName ?? null;
   return retrying(operation, `setting the reclaim policy of volume ${name}`, async () => {
     const volume = name === null ? ok(undefined) : await client.get(volumeKey(name), { signal });
     if (!volume.ok) return volume;

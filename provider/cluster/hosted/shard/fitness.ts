@@ -1,8 +1,11 @@
 // Whether a cluster can be a management cluster, judged from its objects. It runs no pod.
+
+import type { NodeSystemInfo } from "kubernetes-types/core/v1.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { specAs, statusAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
-import { isUnschedulable, readiness, record, string } from "../../lifecycle/facts/node-status.js";
+import { isUnschedulable, readiness } from "../../lifecycle/facts/node-status.js";
 import { storageProblem } from "./shard-objects.js";
 
 export interface Requirement {
@@ -18,8 +21,7 @@ export interface ShardNeeds {
   readonly addresses: readonly string[];
 }
 
-const info = (node: KubeObject, field: string): string => string(record(record(node.status).nodeInfo)[field]) ?? "";
-const listOf = (value: unknown): readonly Readonly<Record<string, unknown>>[] => (Array.isArray(value) ? value.map(record) : []);
+const info = (node: KubeObject, field: keyof NodeSystemInfo): string => statusAs("Node", node).nodeInfo?.[field] ?? "";
 
 function isAtLeast(text: string, major: number, minor: number): boolean {
   const [, found = "0", foundMinor = "0"] = /(\d+)\.(\d+)/.exec(text) ?? [];
@@ -35,7 +37,7 @@ function hasImageVolumes(node: KubeObject): boolean {
 const takesMembers = (node: KubeObject, selector: ShardNeeds["nodeSelector"]): boolean =>
   readiness(node).ready &&
   !isUnschedulable(node) &&
-  listOf(record(node.spec).taints).every(({ effect }) => effect === "PreferNoSchedule") &&
+  (specAs("Node", node).taints ?? []).every(({ effect }) => effect === "PreferNoSchedule") &&
   Object.entries(selector).every(([key, value]) => node.metadata.labels?.[key] === value);
 
 const policyEngines = ["kube-router", "cilium", "calico-node", "antrea-agent", "kube-ovn-cni"];
@@ -56,7 +58,7 @@ export async function checkShard(client: KubeClient, needs: ShardNeeds, call: Ca
   });
   const workers = nodes.value.filter((node) => takesMembers(node, needs.nodeSelector));
   const tooOld = workers.filter((node) => !hasImageVolumes(node)).map(({ metadata }) => metadata.name);
-  const own = nodes.value.flatMap((node) => listOf(record(node.status).addresses).map(({ address }) => address));
+  const own = nodes.value.flatMap((node) => (statusAs("Node", node).addresses ?? []).map(({ address }) => address));
   const foreign = needs.addresses.filter((address) => !own.includes(address));
   // k3s runs its policy controller inside its own process.
   const engine =

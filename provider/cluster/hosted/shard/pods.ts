@@ -1,15 +1,14 @@
 // What the meter and the fleet commands read from the pods of members.
+
+import { containerStatusesOf, specAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 
-type Statuses = readonly { readonly name: string; readonly ready: boolean }[];
-
 /** Empty while the pod is not scheduled. */
-export const nodeOf = (pod: KubeObject): string => (pod.spec as { readonly nodeName?: string }).nodeName ?? "";
+export const nodeOf = (pod: KubeObject): string => specAs("Pod", pod).nodeName ?? "";
 
 /** The API server's readiness probe asks /readyz, which fails without an etcd quorum. */
 export function serves(pod: KubeObject): boolean {
-  const status = (pod.status ?? {}) as { readonly containerStatuses?: Statuses; readonly initContainerStatuses?: Statuses };
-  const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
+  const containers = containerStatusesOf(pod);
   return containers.some(({ name, ready }) => name === "kube-apiserver" && ready);
 }
 

@@ -1,6 +1,7 @@
 // A shard's settings, which honest_shard stores in the management cluster for every tenant's apply, the meter and the CLI.
 import { shardConfigMap, shardNamespace } from "../../../../constructs/spec/hosted-names.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { dataOf } from "../../../clients/kube/kinds.js";
 import type { KubeObject, ObjectKey } from "../../../clients/kube/object.js";
 import { failed, type Outcome, ok } from "../../../clients/kube/outcome.js";
 
@@ -48,7 +49,7 @@ export const settingsObject = (settings: ShardSettings): KubeObject => ({
 /** undefined if the object holds no settings. */
 export function settingsFrom(object: KubeObject): ShardSettings | undefined {
   try {
-    const found = JSON.parse((object.data as Readonly<Record<string, string>> | undefined)?.[dataKey] ?? "") as ShardSettings | null;
+    const found = JSON.parse(dataOf(object)[dataKey] ?? "") as ShardSettings | null;
     return typeof found?.kit_version === "string" && typeof found.capacity === "number" ? found : undefined;
   } catch {
     return undefined;

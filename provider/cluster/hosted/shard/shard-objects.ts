@@ -1,6 +1,7 @@
 // The objects of a shard itself in the management cluster.
 import { hostedLabels, priorityClassOf, shardNamespace } from "../../../../constructs/spec/hosted-names.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { specAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { type ShardSettings, settingsObject } from "./settings.js";
@@ -27,7 +28,7 @@ export function shardObjects(settings: ShardSettings): readonly KubeObject[] {
 export async function readApiPort(client: KubeClient, call: CallOptions): Promise<Outcome<number>> {
   const found = await client.get({ apiVersion: "v1", kind: "Service", namespace: "default", name: "kubernetes" }, call);
   if (!found.ok) return found;
-  const port = (found.value?.spec as { readonly ports?: readonly { readonly targetPort?: unknown }[] } | undefined)?.ports?.[0]?.targetPort;
+  const port = specAs("Service", found.value).ports?.[0]?.targetPort;
   return ok(typeof port === "number" ? port : 6443);
 }
 

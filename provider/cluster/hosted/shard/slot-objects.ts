@@ -10,6 +10,7 @@ import {
   podPorts,
   slotServices,
 } from "../../../../constructs/spec/hosted-names.js";
+import { specAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import type { ShardSettings } from "./settings.js";
 import type { Claim } from "./slots.js";
@@ -110,5 +111,4 @@ export function serviceObjects(claim: Claim, pinned: NodePorts): readonly KubeOb
   ];
 }
 
-export const nodePortOf = (service: KubeObject): number | undefined =>
-  (service.spec as { readonly ports?: readonly { readonly nodePort?: number }[] } | undefined)?.ports?.[0]?.nodePort;
+export const nodePortOf = (service: KubeObject): number | undefined => specAs("Service", service).ports?.[0]?.nodePort;

@@ -1,6 +1,7 @@
 // Slot claims: one create-only ConfigMap for each cluster of a shard. There are only `capacity` names, so parallel applies cannot overfill it.
 import { hostedLabels, type PortSet, shardNamespace, slotName } from "../../../../constructs/spec/hosted-names.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { dataOf } from "../../../clients/kube/kinds.js";
 import type { KubeObject, ObjectKey } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 
@@ -56,8 +57,9 @@ export const claimObject = ({
   data: { namespace, account, size, replicas: String(replicas), version, moving: String(moving), port_set: String(portSet) },
 });
 
-export function claimFrom({ metadata: { labels = {} }, data }: KubeObject): Claim {
-  const fields = (data ?? {}) as Readonly<Record<string, string | undefined>>;
+export function claimFrom(object: KubeObject): Claim {
+  const { labels = {} } = object.metadata;
+  const fields = dataOf(object);
   return {
     shard: labels[hostedLabels.shard] ?? "",
     slot: Number(labels[claimLabel]),

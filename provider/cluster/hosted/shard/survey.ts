@@ -2,6 +2,7 @@
 import { type HostedSize, memberSelector, memberSizes } from "../../../../constructs/spec/hosted-names.js";
 import { UserError } from "../../../base/user-error.js";
 import type { KubeClient } from "../../../clients/kube/client.js";
+import { specAs, statusAs } from "../../../clients/kube/kinds.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { describeFailure, type Outcome } from "../../../clients/kube/outcome.js";
 import { parseQuantity } from "../../../clients/kube/quantity.js";
@@ -21,7 +22,6 @@ export interface ShardSurvey extends ShardRoom {
 /** Kubernetes' default range, 30000 to 32767. */
 const nodePorts = 2768;
 
-const items = (value: unknown): readonly Readonly<Record<string, unknown>>[] => (Array.isArray(value) ? value.map(record) : []);
 const sum = (all: readonly Amounts[]): Amounts => amountsOf((name) => all.reduce((total, one) => total + one[name], 0));
 
 const isMember = ({ metadata }: KubeObject): boolean =>
@@ -29,19 +29,20 @@ const isMember = ({ metadata }: KubeObject): boolean =>
 
 /** Init containers that end are left out: they rarely ask for more than the pod. */
 function requestsOf(pod: KubeObject): Amounts {
-  const spec = record(pod.spec);
-  const running = [...items(spec.containers), ...items(spec.initContainers).filter(({ restartPolicy }) => restartPolicy === "Always")];
+  const { containers = [], initContainers = [], volumes: all = [] } = specAs("Pod", pod);
+  const running = [...containers, ...initContainers.filter(({ restartPolicy }) => restartPolicy === "Always")];
+  // Resources of a whole pod are newer than the library's types.
   const total = (name: string): number =>
-    parseQuantity(record(record(spec.resources).requests)[name]) ||
-    running.reduce((before, { resources }) => before + parseQuantity(record(record(resources).requests)[name]), 0);
-  const volumes = items(spec.volumes).filter((volume) => volume.persistentVolumeClaim ?? volume.ephemeral).length;
+    parseQuantity(record(record(record(pod.spec).resources).requests)[name]) ||
+    running.reduce((before, { resources }) => before + parseQuantity(resources?.requests?.[name]), 0);
+  const volumes = all.filter((volume) => volume.persistentVolumeClaim ?? volume.ephemeral).length;
   return { memory: total("memory"), cpu: total("cpu"), pods: 1, volumes };
 }
 
 const isUsable = (node: KubeObject, selector: Readonly<Record<string, string>>): boolean =>
   readiness(node).ready &&
   !isUnschedulable(node) &&
-  items(record(node.spec).taints).every(({ effect }) => effect === "PreferNoSchedule") &&
+  (specAs("Node", node).taints ?? []).every(({ effect }) => effect === "PreferNoSchedule") &&
   Object.entries(selector).every(([key, value]) => node.metadata.labels?.[key] === value);
 
 /** By node name. A node without an entry has no known limit. */
@@ -53,12 +54,12 @@ function attachmentLimits(
   const driver = classes.find(({ metadata }) =>
     name === null ? metadata.annotations?.["storageclass.kubernetes.io/is-default-class"] === "true" : metadata.name === name,
   )?.provisioner;
-  const limitOf = ({ spec }: KubeObject) => record(items(record(spec).drivers).find((one) => one.name === driver)?.allocatable).count;
+  const limitOf = (node: KubeObject) => specAs("CSINode", node).drivers?.find((one) => one.name === driver)?.allocatable?.count;
   return new Map(csiNodes.map((node) => [node.metadata.name, limitOf(node)]));
 }
 
 function nodeRoom(node: KubeObject, pods: readonly KubeObject[], attachments: unknown): NodeRoom {
-  const allocatable = record(record(node.status).allocatable);
+  const { allocatable = {} } = statusAs("Node", node);
   const used = sum(pods.map(requestsOf));
   const most = (name: keyof Amounts): number =>
     name === "volumes" ? Number(attachments ?? Number.POSITIVE_INFINITY) : parseQuantity(allocatable[name]);
@@ -97,10 +98,10 @@ export async function surveyShard(client: KubeClient, shard: string, signal: Abo
     const each = memberAmounts(Object.hasOwn(memberSizes, size) ? (size as HostedSize) : "small");
     return amountsOf((name) => missing * each[name]);
   });
-  const ports = services.flatMap(({ spec }) => [
-    record(spec).healthCheckNodePort,
-    ...items(record(spec).ports).map((port) => port.nodePort),
-  ]);
+  const ports = services.flatMap((service) => {
+    const spec = specAs("Service", service);
+    return [spec.healthCheckNodePort, ...(spec.ports ?? []).map((port) => port.nodePort)];
+  });
   return {
     settings,
     clusters: claims.length,
@@ -110,6 +111,6 @@ export async function surveyShard(client: KubeClient, shard: string, signal: Abo
       .map((node) => nodeRoom(node, podsOn(node.metadata.name), limits.get(node.metadata.name))),
     unscheduled: sum(unscheduled),
     freePorts: nodePorts - new Set(ports.filter(Boolean)).size,
-    meterRuns: Number(record(meter?.status).availableReplicas ?? 0) > 0,
+    meterRuns: (statusAs("Deployment", meter).availableReplicas ?? 0) > 0,
   };
 }

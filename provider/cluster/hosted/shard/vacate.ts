@@ -1,6 +1,7 @@
 // Deletes a cluster's namespace with its volumes, and then frees its slot.
 import { hostedLabels } from "../../../../constructs/spec/hosted-names.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { specAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, keyOf } from "../../../clients/kube/object.js";
 import { isNotFound, type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { done, notYet, type PollResult, poll } from "../../../clients/kube/poll.js";
@@ -9,14 +10,10 @@ import { type Claim, claimFrom, claimKey } from "./slots.js";
 
 type Occupant = Pick<Claim, "shard" | "slot" | "uid" | "namespace">;
 
-interface VolumeSpec {
-  readonly claimRef?: { readonly namespace?: string };
-  readonly persistentVolumeReclaimPolicy?: string;
-}
-
 /** A volume without a provisioner was made by hand, and nothing would delete its disk. */
-const isProvisionedFor = (namespace: string, { metadata, spec }: KubeObject): boolean =>
-  (spec as VolumeSpec).claimRef?.namespace === namespace && metadata.annotations?.["pv.kubernetes.io/provisioned-by"] !== undefined;
+const isProvisionedFor = (namespace: string, volume: KubeObject): boolean =>
+  specAs("PersistentVolume", volume).claimRef?.namespace === namespace &&
+  volume.metadata.annotations?.["pv.kubernetes.io/provisioned-by"] !== undefined;
 
 /** Whether the namespace has members or their volume claims. */
 export async function isInUse(client: KubeClient, namespace: string, call: CallOptions): Promise<Outcome<boolean>> {
@@ -41,7 +38,7 @@ async function emptyNamespace(client: KubeClient, { namespace, uid }: Occupant, 
   const volumes = await client.list("v1", "PersistentVolume", call);
   if (!volumes.ok) return volumes;
   const left = volumes.value.filter((volume) => isProvisionedFor(namespace, volume));
-  for (const volume of left.filter(({ spec }) => (spec as VolumeSpec).persistentVolumeReclaimPolicy !== "Delete")) {
+  for (const volume of left.filter((one) => specAs("PersistentVolume", one).persistentVolumeReclaimPolicy !== "Delete")) {
     const patched = await client.patch(keyOf(volume), { spec: { persistentVolumeReclaimPolicy: "Delete" } }, call);
     if (!patched.ok && !isNotFound(patched.failure)) return patched;
   }

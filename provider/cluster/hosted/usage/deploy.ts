@@ -2,6 +2,7 @@
 import { componentImages } from "../../../../constructs/spec/component-images.js";
 import { shardNamespace } from "../../../../constructs/spec/hosted-names.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { specAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, keyOf, type ObjectKey, prefix } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
@@ -121,7 +122,7 @@ export async function isMeterCurrent(client: KubeClient, shard: string, program:
   const found = await client.get(meterKey(shard), call);
   if (!found.ok) return found;
   const current = found.value?.metadata.annotations?.[revisionAnnotation] === digest({ "meter.cjs": program });
-  return ok(current && (found.value?.spec as { readonly replicas?: number } | undefined)?.replicas === 1);
+  return ok(current && specAs("Deployment", found.value).replicas === 1);
 }
 
 /** Lets the meter write its last records, then removes it. Their namespace stays if it has any. */

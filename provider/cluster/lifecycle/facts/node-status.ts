@@ -1,5 +1,6 @@
 // Parses a Node's conditions and the agent's annotations. Pure: the current time is a parameter.
 
+import { conditionOf, specAs, statusAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, prefix } from "../../../clients/kube/object.js";
 import type { CertificatesFacts, HealthFacts, TrustFacts } from "../rollout/facts.js";
 
@@ -151,14 +152,6 @@ export const isLockedOut = (node: KubeObject, now: number): boolean => {
 
 export const isFresh = (at: number | null, now: number): boolean => at !== null && now - at < freshMs;
 
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason?: string;
-  readonly message?: string;
-  readonly lastHeartbeatTime?: string;
-  readonly lastTransitionTime?: string;
-}
 export interface Readiness {
   readonly ready: boolean;
   /** The kubelet's reason and message. */
@@ -172,8 +165,7 @@ export interface Readiness {
 }
 
 export function readiness(node: KubeObject): Readiness {
-  const conditions = (record(node.status).conditions ?? []) as readonly Condition[];
-  const condition = conditions.find((c) => c.type === "Ready");
+  const condition = conditionOf(node, "Ready");
   const reason = condition ? `${condition.reason ?? "NotReady"}: ${condition.message ?? ""}`.trim() : "the kubelet has not reported";
   return {
     ready: condition?.status === "True",
@@ -186,13 +178,13 @@ export function readiness(node: KubeObject): Readiness {
 }
 
 export function internalAddress(node: KubeObject): string | null {
-  const addresses = (record(node.status).addresses ?? []) as readonly { readonly type: string; readonly address: string }[];
+  const { addresses = [] } = statusAs("Node", node);
   return addresses.find(({ type }) => type === "InternalIP")?.address ?? null;
 }
 
-export const isUnschedulable = (node: KubeObject): boolean => record(node.spec).unschedulable === true;
+export const isUnschedulable = (node: KubeObject): boolean => specAs("Node", node).unschedulable === true;
 export const isControlPlane = (node: KubeObject): boolean => node.metadata.labels?.[controlPlaneLabel] !== undefined;
 export const poolOf = (node: KubeObject): string => node.metadata.labels?.[poolLabel] ?? (isControlPlane(node) ? "cp" : "");
 export const genOf = (node: KubeObject): string | null => node.metadata.annotations?.[genAnnotation] ?? null;
 export const kubeletVersion = (node: KubeObject): string | null =>
-  string(record(record(node.status).nodeInfo).kubeletVersion)?.replace(/^v/, "") ?? null;
+  statusAs("Node", node).nodeInfo?.kubeletVersion?.replace(/^v/, "") ?? null;

@@ -1,6 +1,7 @@
 // Reads the Nodes, the rollout lease and the marker in parallel, and derives the facts that rollout decisions use.
 
 import type { KubeClient } from "../../../clients/kube/client.js";
+import { specAs } from "../../../clients/kube/kinds.js";
 import { leaseFrom, leaseKey } from "../../../clients/kube/lease.js";
 import { markerFrom, markerKey, shardsIn } from "../../../clients/kube/marker.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
@@ -22,8 +23,6 @@ import {
   kubeletVersion,
   poolOf,
   readiness,
-  record,
-  string,
   trustReport,
 } from "./node-status.js";
 import { snapshotsReport } from "./snapshots-report.js";
@@ -92,7 +91,7 @@ function nodeFacts(node: KubeObject, now: number): NodeFacts {
   const snapshots = snapshotsReport(node);
   const health = healthReport(node);
   const { ready, since } = readiness(node);
-  const providerId = string(record(node.spec).providerID);
+  const providerId = specAs("Node", node).providerID ?? null;
   return {
     ...(health ? { health } : {}),
     ...(certificates ? { certificates } : {}),

@@ -1,5 +1,6 @@
 // A GPU node is in service only once its GPUs are allocatable. Until then, a rolling update must not drain the node that it replaces.
 import type { KubeClient } from "../../../clients/kube/client.js";
+import { statusAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, node as nodeKey, prefix } from "../../../clients/kube/object.js";
 import { isNotFound, type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
@@ -10,7 +11,7 @@ export const devicePluginLabel = `${prefix}device-plugin`;
 export const resourceAnnotation = `${prefix}resource`;
 
 export function allocatable(node: KubeObject, resource: string): number {
-  const all = (node.status as { allocatable?: Readonly<Record<string, string>> } | undefined)?.allocatable ?? {};
+  const all = statusAs("Node", node).allocatable ?? {};
   // A quantity such as "1k" is positive too.
   return Object.hasOwn(all, resource) ? Number.parseFloat(all[resource] ?? "") || 0 : 0;
 }

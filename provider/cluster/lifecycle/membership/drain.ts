@@ -1,6 +1,7 @@
 // Cordons and drains a node. Uses the eviction API, which honours PodDisruptionBudgets. DaemonSet pods, mirror pods and finished pods
 // stay until the machine is deleted.
 import type { KubeClient } from "../../../clients/kube/client.js";
+import { conditionOf, statusAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, node as nodeKey, systemNamespace } from "../../../clients/kube/object.js";
 import { type Failure, isNotFound, type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
@@ -110,8 +111,7 @@ async function whatIsDown(client: KubeClient, name: string, signal: AbortSignal)
   if (!found.ok) return found;
   if (found.value === undefined) return ok("nothing");
   // The node controller sets "Unknown" when the kubelet stops reporting. An unhealthy kubelet reports "False" itself.
-  const { conditions = [] } = (found.value.status ?? {}) as { conditions?: readonly { type: string; status: string }[] };
-  const unknown = conditions.some((c) => c.type === "Ready" && c.status === "Unknown");
+  const unknown = conditionOf(found.value, "Ready")?.status === "Unknown";
   if (!unknown) return ok("nothing");
   return ok(isFresh(agentStatus(found.value)?.at ?? null, client.now()) ? "kubelet" : "machine");
 }
@@ -146,7 +146,7 @@ async function isOnlyNode(client: KubeClient, { node, signal }: DrainOptions): P
 
 function mustLeave(pod: KubeObject): boolean {
   const owners = pod.metadata.ownerReferences ?? [];
-  const phase = (pod.status as { phase?: string } | undefined)?.phase;
+  const { phase } = statusAs("Pod", pod);
   if (owners.some((owner) => owner.kind === "DaemonSet" && owner.controller !== false)) return false;
   if (pod.metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined) return false;
   return phase !== "Succeeded" && phase !== "Failed";

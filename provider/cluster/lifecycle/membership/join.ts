@@ -3,8 +3,10 @@
 
 import { bootstrapTokenKey, revokeBootstrapToken, writeAddresses, writeBootstrapToken } from "../../../clients/kube/bootstrap-tokens.js";
 import type { KubeClient } from "../../../clients/kube/client.js";
+import { dataOf } from "../../../clients/kube/kinds.js";
 import { freeLease } from "../../../clients/kube/lease.js";
 import { markerFrom } from "../../../clients/kube/marker.js";
+import type { KubeObject } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { done, isTransient, notYet, poll } from "../../../clients/kube/poll.js";
 import { withdrawRequest } from "../../../clients/kube/requests.js";
@@ -82,7 +84,7 @@ async function ensureBootstrapToken(client: KubeClient, node: Member, signal: Ab
   const existing = await client.get(bootstrapTokenKey(tokenId), { signal });
   if (!existing.ok) return existing;
   const forUs = existing.value?.metadata.annotations?.["honest-paas.dev/machine-id"] === node.vmId;
-  if (forUs && !expiresSoon(existing.value?.data, client.now())) return ok(undefined);
+  if (forUs && !expiresSoon(existing.value, client.now())) return ok(undefined);
   const written = await writeBootstrapToken(client, { nodeName: node.nodeName, machineId: node.vmId, tokenId, tokenSecret }, { signal });
   return written.ok ? ok(undefined) : written;
 }
@@ -92,8 +94,8 @@ function tokenOf(node: Member): { readonly id: string; readonly secret: string }
   return { id, secret };
 }
 
-function expiresSoon(data: unknown, now: number): boolean {
-  const encoded = (data as { expiration?: string } | undefined)?.expiration ?? "";
+function expiresSoon(token: KubeObject | undefined, now: number): boolean {
+  const encoded = dataOf(token).expiration ?? "";
   const at = Date.parse(Buffer.from(encoded, "base64").toString());
   return Number.isNaN(at) || at - now < 20 * 60_000;
 }

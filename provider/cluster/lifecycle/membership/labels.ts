@@ -1,7 +1,9 @@
 // Applies a node's group label, labels, taints and membership ID, and uncordons it. Idempotent. Server-side apply would not work: the
 // kubelet co-owns the labels that it registered with, so they could not be removed, and an apply would recreate a deleted Node.
 
+import type { Taint } from "kubernetes-types/core/v1.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import { specAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, node as nodeKey, prefix } from "../../../clients/kube/object.js";
 import { failed, isNotFound, type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { retiredAnnotation } from "../../../clients/kube/requests.js";
@@ -18,11 +20,6 @@ export interface DesiredLabels {
   readonly uncordon: boolean;
 }
 
-export interface Taint {
-  readonly key: string;
-  readonly value?: string;
-  readonly effect: string;
-}
 /** The labels and taints that were last applied. No others are ever removed. */
 interface Written {
   readonly labels: readonly string[];
@@ -68,7 +65,7 @@ export async function applyLabels(client: KubeClient, desired: DesiredLabels, ca
 /** Returns null if the Node needs no change. */
 export function labelsPatch(node: KubeObject, desired: DesiredLabels): unknown {
   const { labels: has = {}, annotations = {}, resourceVersion } = node.metadata;
-  const spec = (node.spec ?? {}) as { taints?: readonly Taint[]; unschedulable?: boolean };
+  const spec = specAs("Node", node);
   const before = written(annotations[writtenAnnotation]);
   const wanted = { ...desired.labels, [poolLabel]: desired.pool };
   const dropped = before.labels.filter((label) => !(label in wanted));

@@ -2,6 +2,7 @@
 // that only pass through it, and Kubernetes waits six minutes before it attaches the volumes elsewhere.
 import { excludeFromLoadBalancersLabel } from "../../../../constructs/blueprint/cloud-labels.js";
 import type { KubeClient } from "../../../clients/kube/client.js";
+import { statusAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, node as nodeKey } from "../../../clients/kube/object.js";
 import { isNotFound, type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
@@ -46,7 +47,7 @@ export async function checkRelease(client: KubeClient, name: string, signal: Abo
   if (!found.value || !readiness(found.value).ready) return ok(null);
   const since = await exclude(client, found.value, signal);
   if (!since.ok) return since;
-  const { volumesAttached = [] } = (found.value.status ?? {}) as { volumesAttached?: readonly { readonly name: string }[] };
+  const { volumesAttached = [] } = statusAs("Node", found.value);
   if (volumesAttached.length > 0)
     return ok(`volumes are still attached: ${volumesAttached.map(({ name }) => name.replace(/.*\^/, "")).join(", ")}`);
   return ok(since.value !== undefined && client.now() - since.value < balancerDelayMs ? "load balancers are removing it" : null);
