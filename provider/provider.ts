@@ -24,6 +24,7 @@ import { machinePool } from "./resources/pool/resource.js";
 import { honestShard } from "./resources/shard/resource.js";
 import { guardedLowLevel, guardedManaged } from "./resources/shared/guarded.js";
 import { ignoredArguments } from "./resources/shared/ignored-arguments.js";
+import { providerAttributes } from "./resources/shared/settings.js";
 import { withSpellings } from "./resources/shared/spellings.js";
 import { honestHostedSlot } from "./resources/slot/resource.js";
 import { honestSpec } from "./resources/spec/data-source.js";
@@ -59,20 +60,7 @@ export async function loadProvider(): Promise<Provider> {
     schema: {
       version: 0,
       description: "Creates and manages Kubernetes clusters from a cloud's machines, disks, networks and load balancers.",
-      attributes: {
-        docker_host: {
-          type: "string",
-          optional: true,
-          description:
-            'Address of the Docker Engine for local clusters, as "unix:///path" or "tcp://host:port". Default: the environment variable DOCKER_HOST, otherwise "unix:///var/run/docker.sock".',
-        },
-        cache_dir: {
-          type: "string",
-          optional: true,
-          description:
-            "Directory for built Kubernetes binaries and machine images. Default: the environment variable HONEST_PAAS_CACHE, otherwise honest-paas in XDG_CACHE_HOME or ~/.cache.",
-        },
-      },
+      attributes: providerAttributes,
     },
     resources: [...[honestCluster(vendorFactory), honestNodeGroup(vendorFactory)].map(guardedManaged), ...inProcess],
     dataSources: [honestSpec, honestAddonVersions, honestClusterVersions],

@@ -2,13 +2,28 @@
 
 import { hasWorkingController } from "../../constructs/spec/defaults.js";
 import { valueAt } from "../../constructs/spec/deferred.js";
+import type { AddonSpec, ClusterSpec, NodeGroupSpec } from "../../constructs/spec/gen/spec.js";
 import { clusterSchema, follow, isMap, memberOf, type SchemaNode } from "../../constructs/spec/schema.js";
 import { secretNames } from "../../constructs/spec/secrets.js";
 import { type UnsupportedField, unsupportedFields } from "../../constructs/spec/unsupported-fields.js";
-import type { Attribute, AttributeType, ChangeEffect } from "../terraform/framework/schema.js";
+import type { Attribute, Attributes, AttributeType, ChangeEffect } from "../terraform/framework/schema.js";
 import { isUnknown, type ObjectValue } from "../terraform/framework/value.js";
 
-type Attributes = Readonly<Record<string, Attribute>>;
+/** What `attributeOf` makes of a field, from the field's type. Both follow from cluster.schema.json. */
+type AttributeFor<T> = { readonly description: string } & ([T] extends [string]
+  ? { readonly type: "string" }
+  : [T] extends [number]
+    ? { readonly type: "number" }
+    : [T] extends [boolean]
+      ? { readonly type: "bool" }
+      : [T] extends [readonly unknown[]]
+        ? { readonly type: "dynamic" }
+        : string extends keyof T
+          ? { readonly type: "dynamic" }
+          : { readonly nested: { readonly mode: "single"; readonly attributes: AttributesFor<T> } });
+
+/** Lists and maps are left untyped: resources pass them to the spec's parser unread. */
+type AttributesFor<T> = { readonly [Name in keyof T]-?: AttributeFor<NonNullable<T[Name]>> };
 
 /** `but`: properties to omit, because they are a separate resource or do not apply here. `path`: the node's path in the spec. */
 export function attributesOf(node: SchemaNode, path: readonly string[], but: readonly string[] = []): Attributes {
@@ -104,14 +119,16 @@ function describe(node: SchemaNode, path: readonly string[]): string {
 }
 
 /** Inputs of honest_cluster: the spec without node groups, which are honest_node_group resources. */
-export const clusterInputs: Attributes = { ...attributesOf(clusterSchema, [], ["node_groups"]), ...refusedBelow([]) };
+export const clusterInputs = { ...attributesOf(clusterSchema, [], ["node_groups"]), ...refusedBelow([]) } as AttributesFor<
+  Omit<ClusterSpec, "node_groups">
+>;
 
 export const addonNode: SchemaNode = follow({ $ref: "#/$defs/addon" });
 /** Inputs of honest_addon. Terraform has its own depends_on. */
-export const addonInputs: Attributes = attributesOf(addonNode, ["addons", "*"], ["depends_on"]);
+export const addonInputs = attributesOf(addonNode, ["addons", "*"], ["depends_on"]) as AttributesFor<Omit<AddonSpec, "depends_on">>;
 
 export const nodeGroupSchema: SchemaNode = follow({ $ref: "#/$defs/node_group" });
-export const nodeGroupInputs: Attributes = {
+export const nodeGroupInputs = {
   ...attributesOf(nodeGroupSchema, ["node_groups", "*"]),
   ...refusedBelow(["node_groups", "*"]),
-};
+} as AttributesFor<NodeGroupSpec>;

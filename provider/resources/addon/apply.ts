@@ -12,15 +12,15 @@ import { surveyAddons } from "../../cluster/addons/survey.js";
 import { uninstallAddon } from "../../cluster/addons/uninstall.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, DeleteRequest, StateResponse } from "../../terraform/framework/resource.js";
-import { isUnknown, type ObjectValue, unknownAsNull } from "../../terraform/framework/value.js";
-import { text, timeoutMs } from "../shared/decode.js";
+import { isUnknown, known, unknownAsNull } from "../../terraform/framework/value.js";
 import { accessKey, clusterClient, operationOptions } from "../shared/session.js";
 import { type Desired, desiredOf } from "./desired.js";
 import { failureOf, redactor } from "./failure.js";
 import { observed } from "./observe.js";
 import { isSettled } from "./plan.js";
 import { render, valuesOf } from "./rendering.js";
-import { addonTimeouts } from "./schema.js";
+import type { Addon } from "./schema.js";
+import { addonTimeoutMs, decodeAddon, isBeingCreated } from "./schema.js";
 import { targetOf } from "./target.js";
 import { notAHandle } from "./validate.js";
 
@@ -34,19 +34,15 @@ function inTurn<T>(context: Context, key: string, work: () => Promise<T>): Promi
   return result;
 }
 
-const addonKey = (access: Access, value: ObjectValue): string => `${accessKey(access)}/${value.addon_name}`;
+const addonKey = (access: Access, value: Addon): string => `${accessKey(access)}/${value.addon_name}`;
 /** The addons that this process has created. */
 const created = (context: Context): Set<string> => context.once("addon/created", () => new Set<string>());
 
-async function operationOf(
-  value: ObjectValue,
-  access: Access,
-  verb: keyof typeof addonTimeouts,
-  context: Context,
-): Promise<AddonOperation> {
-  const options = operationOptions(context, timeoutMs(value, verb, addonTimeouts[verb]), { cluster: String(value.cluster_name) });
+async function operationOf(value: Addon, access: Access, verb: "create" | "update" | "delete", context: Context): Promise<AddonOperation> {
+  const { addon_name: name, cluster_name: cluster } = decodeAddon(value);
+  const options = operationOptions(context, addonTimeoutMs(value, verb), { cluster: cluster ?? "" });
   const redact = await redactor(value);
-  return { ...options, log: (line) => options.log(redact(line)), name: String(value.addon_name), client: clusterClient(context, access) };
+  return { ...options, log: (line) => options.log(redact(line)), name, client: clusterClient(context, access) };
 }
 
 const listed = (keys: readonly ObjectKey[]): string => keys.map(describeKey).join(", ");
@@ -63,14 +59,14 @@ function leftBehind(name: string, { kept, stuck }: Pruned): readonly Diagnostic[
   ];
 }
 
-function installOf(planned: ObjectValue, desired: Desired, operation: AddonOperation, access: Access) {
+function installOf(planned: Addon, desired: Desired, operation: AddonOperation, access: Access) {
   const { catalogue, namespace, source, name } = desired;
   const { client } = operation;
-  const chartDigest = text(planned.chart_digest);
+  const chartDigest = known(planned.chart_digest);
   const ready =
     catalogue && (() => awaitCatalogueAddon(catalogue.name, client, { addonName: name, namespace, values: valuesOf(desired) }, operation));
   return {
-    digest: String(planned.input_digest),
+    digest: known(planned.input_digest) ?? "",
     namespace,
     chartDigest,
     wait: planned.wait !== false,
@@ -83,18 +79,18 @@ function installOf(planned: ObjectValue, desired: Desired, operation: AddonOpera
   } satisfies Partial<Install>;
 }
 
-export async function applyAddon({ prior, planned }: ApplyRequest, context: Context): Promise<StateResponse> {
+export async function applyAddon({ prior, planned }: ApplyRequest<Addon>, context: Context): Promise<StateResponse<Addon>> {
   // Only a setting has changed, such as a timeout.
   if (!isUnknown(planned.status)) return { state: planned };
   const target = targetOf(planned, context);
   const access = target?.access;
   if (!target || !access) return { state: prior, diagnostics: [notAHandle] };
-  const isFirst = prior === null || String(prior.status).startsWith("CREAT");
+  const isFirst = prior === null || isBeingCreated(prior);
   let record: AddonRecord | undefined;
   return inTurn(context, addonKey(access, planned), async () => {
     const operation = await operationOf(planned, access, prior ? "update" : "create", context);
     const { client, signal, name } = operation;
-    const finish = async (done: AddonRecord): Promise<ObjectValue> => {
+    const finish = async (done: AddonRecord): Promise<Addon> => {
       const survey = await attempt(operation, () => surveyAddons(client, { signal }));
       return { ...planned, ...observed(done, survey.live) };
     };
@@ -105,7 +101,7 @@ export async function applyAddon({ prior, planned }: ApplyRequest, context: Cont
       const installed = await installAddon(operation, {
         ...installOf(planned, desiredOf(planned, target, context), operation, access),
         isNew: prior === null,
-        conflicts: modes[String(isFirst ? planned.resolve_conflicts_on_create : planned.resolve_conflicts_on_update)] ?? "fail",
+        conflicts: modes[known(isFirst ? planned.resolve_conflicts_on_create : planned.resolve_conflicts_on_update) ?? ""] ?? "fail",
         exclusively: (work) => inTurn(context, accessKey(access), work),
         onRecord(written) {
           record = written;
@@ -119,16 +115,16 @@ export async function applyAddon({ prior, planned }: ApplyRequest, context: Cont
       const diagnostics = [await failureOf(cause, planned, context, advice)];
       if (!record) return { state: prior, diagnostics };
       // The prior inputs make the next plan show the change again. `preserve` is the way out of a deletion that cannot finish.
-      const kept = prior && prior.status !== "IMPORTED" ? { ...prior, preserve: planned.preserve ?? null } : planned;
-      return { state: unknownAsNull({ ...kept, status: isFirst ? "CREATE_FAILED" : "UPDATE_FAILED" }) as ObjectValue, diagnostics };
+      const kept = prior && prior.status !== "IMPORTED" ? { ...prior, preserve: planned.preserve } : planned;
+      return { state: unknownAsNull({ ...kept, status: isFirst ? "CREATE_FAILED" : "UPDATE_FAILED" }), diagnostics };
     }
   });
 }
 
-export async function deleteAddon({ prior, private: marks }: DeleteRequest, context: Context): Promise<StateResponse> {
+export async function deleteAddon({ prior, private: marks }: DeleteRequest<Addon>, context: Context): Promise<StateResponse<Addon>> {
   const access = targetOf(prior, context)?.access;
   // Terraform replaces an addon whose creation failed. The next create resumes it.
-  if (!access || (marks.how !== "leave" && String(prior.status).startsWith("CREAT"))) return { state: null };
+  if (!access || (marks.how !== "leave" && isBeingCreated(prior))) return { state: null };
   return inTurn(context, addonKey(access, prior), async () => {
     // Another resource has taken over the name, as with create_before_destroy.
     if (created(context).has(addonKey(access, prior))) return { state: null };
@@ -156,7 +152,7 @@ const hooksSkipped = (name: string, hooks: readonly string[]): Diagnostic =>
   warning("addon-hooks-skipped", `Hooks of addon ${name} did not run`, `The cluster has no worker to run ${hooks.join(", ")}.`);
 
 /** An error would make a dead cluster impossible to destroy, because its addons are deleted first. */
-const notDeleted = (prior: ObjectValue, cause: AddonFailed): Diagnostic =>
+const notDeleted = (prior: Addon, cause: AddonFailed): Diagnostic =>
   warning(
     "addon-not-deleted",
     `Addon ${prior.addon_name} was removed only from the state`,

@@ -6,12 +6,14 @@ import type { HelmOptions } from "../../clients/helm/program.js";
 import { AddonFailed } from "../../cluster/addons/operation.js";
 import type { Source } from "../../cluster/addons/render.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { isObject, text, textMap } from "../shared/decode.js";
+import { known } from "../../terraform/framework/value.js";
+import { providerSettings } from "../shared/settings.js";
+import type { Addon } from "./schema.js";
+import { decodeAddon } from "./schema.js";
 import type { Target } from "./target.js";
 
 /** The attributes that decide the objects. */
-export const renderInputs: readonly string[] = [
+export const renderInputs: readonly (keyof Addon)[] = [
   "addon_name",
   "addon_version",
   "catalogue_name",
@@ -38,45 +40,47 @@ export interface Desired {
   readonly helm: HelmOptions;
 }
 
+const ownSources = ["manifest", "source", "chart"] as const;
+
 /** The catalogue entry that the value installs; null if it has a source of its own. */
-export const entryOf = (value: ObjectValue): string | null =>
-  ["manifest", "source", "chart"].some((name) => (value[name] ?? null) !== null)
-    ? null
-    : (text(value.catalogue_name) ?? text(value.addon_name));
+export const entryOf = (value: Addon): string | null =>
+  ownSources.some((name) => value[name] !== null) ? null : (known(value.catalogue_name) ?? known(value.addon_name));
 
 /** The default version stays until the cluster's minor version changes, so a new release of honest-paas upgrades nothing. */
-export function catalogueVersion(config: ObjectValue, prior: ObjectValue | null, kubernetes: string): string | null {
+export function catalogueVersion(config: Addon, prior: Addon | null, kubernetes: string): string | null {
   const entry = entryOf(config);
   if (entry === null) return null;
-  const version = prior !== null && entryOf(prior) === entry ? text(prior.addon_version) : null;
-  const kept = version === null ? null : { version, kubernetes: String(prior?.kubernetes_version) };
-  return text(config.addon_version) ?? keptAddonVersion(entry, kubernetes, kept) ?? null;
+  const version = prior !== null && entryOf(prior) === entry ? known(prior.addon_version) : null;
+  const kept = version === null ? null : { version, kubernetes: known(prior?.kubernetes_version) ?? "" };
+  return known(config.addon_version) ?? keptAddonVersion(entry, kubernetes, kept) ?? null;
 }
 
-function ownSource(value: ObjectValue): Desired["source"] {
-  if (isObject(value.chart)) return { kind: "chart", chart: textMap(value.chart) };
-  if (isObject(value.source)) return { kind: "url", url: String(value.source.url), sha256: String(value.source.sha256) };
-  return { kind: "manifest", text: String(value.manifest) };
+function ownSource(value: Addon): Desired["source"] {
+  const { chart, source, manifest } = decodeAddon(value);
+  if (chart) return { kind: "chart", chart: Object.fromEntries(Object.entries(chart).filter(([, part]) => part !== null)) };
+  if (source) return { kind: "url", url: source.url ?? "", sha256: source.sha256 ?? "" };
+  return { kind: "manifest", text: manifest ?? "" };
 }
 
 /**
  * `value` has known inputs and its planned addon_version.
  * @throws AddonFailed
  */
-export function desiredOf(value: ObjectValue, { version, mirror }: Target, { signal, log, config }: Context): Desired {
-  const cache = text(config.cache_dir);
+export function desiredOf(value: Addon, { version, mirror }: Target, context: Context): Desired {
+  const { signal, log } = context;
+  const cache = providerSettings(context).cache_dir;
   const env = cache === null ? process.env : { ...process.env, HONEST_PAAS_CACHE: cache };
   const common = {
-    name: String(value.addon_name),
-    kubernetes: String(version),
-    role: text(value.service_account_role_arn),
-    values: text(value.configuration_values) ?? "",
-    sensitiveValues: text(value.sensitive_values) ?? "",
+    name: decodeAddon(value).addon_name,
+    kubernetes: version ?? "",
+    role: known(value.service_account_role_arn),
+    values: known(value.configuration_values) ?? "",
+    sensitiveValues: known(value.sensitive_values) ?? "",
     helm: { signal, env, log: (line: string) => log("info", line), mirror: mirror.binaries ?? undefined, mirrorCa: mirror.ca ?? undefined },
   };
   const entry = entryOf(value);
-  if (entry === null) return { ...common, namespace: text(value.namespace) ?? "default", catalogue: null, source: ownSource(value) };
-  const found = resolveAddon(entry, text(value.addon_version) ?? undefined, common.kubernetes, mirror.binaries);
+  if (entry === null) return { ...common, namespace: known(value.namespace) ?? "default", catalogue: null, source: ownSource(value) };
+  const found = resolveAddon(entry, known(value.addon_version) ?? undefined, common.kubernetes, mirror.binaries);
   if (!found.ok) throw new AddonFailed("invalid", `${found.message}.`);
   const { addon } = found;
   const ca = mirror.binaries === null ? undefined : (mirror.ca ?? undefined);
@@ -84,7 +88,7 @@ export function desiredOf(value: ObjectValue, { version, mirror }: Target, { sig
     addon.source.kind === "chart"
       ? { kind: "chart", chart: { ...addon.source.chart, ca } }
       : { kind: "built-in", name: entry, version: addon.version };
-  return { ...common, namespace: text(value.namespace) ?? addon.namespace, catalogue: addon, source };
+  return { ...common, namespace: known(value.namespace) ?? addon.namespace, catalogue: addon, source };
 }
 
 /** With `digest`, the chart must have it. */
@@ -93,15 +97,15 @@ export async function chartOf(source: ChartSource, digest: string | null, helm: 
   return pullChart(digest === null ? source : { ...source, digest }, helm);
 }
 
-const pinOf = (value: ObjectValue): string => {
-  const { repository, name, version, digest } = textMap(value.chart);
-  return JSON.stringify([repository, name, version, digest, entryOf(value), value.addon_version ?? null]);
+const pinOf = (value: Addon): string => {
+  const { repository, name, version, digest } = decodeAddon(value).chart ?? {};
+  return JSON.stringify([repository, name, version, digest, entryOf(value), value.addon_version]);
 };
 
 /** A published chart keeps the digest that it had when it was first pulled. A chart on disk is read each time. */
-export async function chartDigest({ source, helm }: Desired, value: ObjectValue, prior: ObjectValue | null): Promise<string | null> {
+export async function chartDigest({ source, helm }: Desired, value: Addon, prior: Addon | null): Promise<string | null> {
   if (source.kind !== "chart") return null;
-  const kept = source.chart.path === undefined && prior !== null && pinOf(prior) === pinOf(value) ? text(prior.chart_digest) : null;
+  const kept = source.chart.path === undefined && prior !== null && pinOf(prior) === pinOf(value) ? known(prior.chart_digest) : null;
   return kept ?? (await chartOf(source.chart, null, helm)).digest;
 }
 

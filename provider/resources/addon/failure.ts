@@ -4,8 +4,9 @@ import { HelmFailed, type HelmFailure } from "../../clients/helm/error.js";
 import { AddonFailed, type AddonFailure } from "../../cluster/addons/operation.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { text, textMap } from "../shared/decode.js";
+import { known } from "../../terraform/framework/value.js";
+import type { Addon } from "./schema.js";
+import { decodeAddon } from "./schema.js";
 
 const summaries: Readonly<Record<AddonFailure | HelmFailure, string>> = {
   invalid: "Invalid addon configuration",
@@ -31,11 +32,11 @@ const leavesOf = (value: unknown): readonly string[] =>
   typeof value === "object" ? Object.values(value ?? {}).flatMap(leavesOf) : typeof value === "boolean" ? [] : [String(value)];
 
 /** A function that hides the addon's secrets in a text, also where they are quoted or in base64. */
-export async function redactor(value: ObjectValue): Promise<(message: string) => string> {
-  const given = text(value.sensitive_values);
+export async function redactor(value: Addon): Promise<(message: string) => string> {
+  const given = known(value.sensitive_values);
   // Values that cannot be parsed reach no other program, and the parser's error does not quote them.
   const values = given && (await import("../../clients/helm/values.js").then(({ parseValues }) => parseValues(given)).catch(() => null));
-  const forms = leavesOf([values || null, textMap(value.chart).password ?? null])
+  const forms = leavesOf([values || null, decodeAddon(value).chart?.password ?? null])
     .filter((secret) => secret.length >= shortestSecret)
     .flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), Buffer.from(secret).toString("base64"), ...secret.split("\n")])
     .filter((form) => form.length >= shortestSecret)
@@ -44,13 +45,13 @@ export async function redactor(value: ObjectValue): Promise<(message: string) =>
 }
 
 /** Rethrows what is no expected failure. */
-export async function failureOf(cause: unknown, value: ObjectValue, { signal }: Context, advice = ""): Promise<Diagnostic> {
-  const known = cause instanceof AddonFailed || cause instanceof HelmFailed;
+export async function failureOf(cause: unknown, value: Addon, { signal }: Context, advice = ""): Promise<Diagnostic> {
+  const isExpected = cause instanceof AddonFailed || cause instanceof HelmFailed;
   if (!(cause instanceof UserError) && !signal.aborted) throw cause;
-  const code = signal.aborted ? "stopped" : known ? cause.code : "invalid";
+  const code = signal.aborted ? "stopped" : isExpected ? cause.code : "invalid";
   const whole = cause instanceof UserError ? (await redactor(value))(cause.message) : "the operation was interrupted";
   // The server quotes a whole pod template if it is immutable.
   const message = whole.length > 4000 ? `${whole.slice(0, 3000)} … ${whole.slice(-1000)}` : whole;
-  const detail = `Addon ${text(value.addon_name)}: ${message}${/[.!?]$/.test(message) ? "" : "."} ${advice}`;
+  const detail = `Addon ${known(value.addon_name)}: ${message}${/[.!?]$/.test(message) ? "" : "."} ${advice}`;
   return error(`addon-${code}`, summaries[code], detail.trim());
 }

@@ -1,35 +1,40 @@
 // Plan of honest_addon.
 import type { AddonRecord } from "../../cluster/addons/record.js";
+import { namesOf, pick } from "../../terraform/framework/decode.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, PlanRequest, PlanResponse } from "../../terraform/framework/resource.js";
-import { hasUnknown, type ObjectValue, unknown } from "../../terraform/framework/value.js";
-import { texts } from "../shared/decode.js";
+import { hasUnknown, unknown } from "../../terraform/framework/value.js";
 import { clusterClient } from "../shared/session.js";
 import { catalogueVersion, chartDigest, desiredOf, inputDigest, renderInputs } from "./desired.js";
 import { failureOf } from "./failure.js";
 import { clusterAddons } from "./observe.js";
+import type { Addon } from "./schema.js";
+import { decodeAddon } from "./schema.js";
 import { type Target, targetOf } from "./target.js";
 import { notAHandle } from "./validate.js";
 
-const afterApply: ObjectValue = { objects: unknown, images: unknown, status: unknown, health_issues: unknown, drifted: [] };
+const afterApply = { objects: unknown, images: unknown, status: unknown, health_issues: unknown, drifted: [] } satisfies Partial<Addon>;
 
 /** The last apply was complete, and nothing has drifted since. */
-export const isSettled = (state: ObjectValue): boolean =>
-  (state.status === "ACTIVE" || state.status === "DEGRADED") && texts(state.drifted).length === 0;
+export const isSettled = (state: Addon): boolean =>
+  (state.status === "ACTIVE" || state.status === "DEGRADED") && decodeAddon(state).drifted.length === 0;
 
-export async function planAddon({ prior, config, proposed, private: held }: PlanRequest, context: Context): Promise<PlanResponse> {
+export async function planAddon(
+  { prior, config, proposed, private: held }: PlanRequest<Addon>,
+  context: Context,
+): Promise<PlanResponse<Addon>> {
   // Only a real destroy is planned like this, not the replacement of an addon whose creation failed.
   if (proposed === null || config === null) return { planned: null, private: { ...held, how: "leave" } };
-  const refuse = (diagnostic: Diagnostic): PlanResponse => ({ planned: prior ?? proposed, diagnostics: [diagnostic] });
+  const refuse = (diagnostic: Diagnostic): PlanResponse<Addon> => ({ planned: prior ?? proposed, diagnostics: [diagnostic] });
   const target = targetOf(config, context);
   if (!target) return refuse(notAHandle);
   const cluster = target.name ?? config.cluster_name ?? prior?.cluster_name ?? unknown;
-  const id = hasUnknown([cluster, config.addon_name ?? null]) ? unknown : `${cluster}:${config.addon_name}`;
+  const id = hasUnknown([cluster, config.addon_name]) ? unknown : `${cluster}:${config.addon_name}`;
   if (prior?.status === "IMPORTED" && id !== prior.id) return refuse(otherImported(prior));
-  const named = { ...proposed, id, cluster_name: cluster, kubernetes_version: target.version ?? unknown };
+  const named: Addon = { ...proposed, id, cluster_name: cluster, kubernetes_version: target.version ?? unknown };
   const replace = prior !== null && cluster !== prior.cluster_name ? ["cluster_name"] : [];
-  if (target.version === null || renderInputs.some((name) => hasUnknown(config[name] ?? null))) {
-    const later = { addon_version: config.addon_version ?? unknown, chart_digest: unknown, input_digest: unknown };
+  if (target.version === null || renderInputs.some((name) => hasUnknown(config[name]))) {
+    const later: Partial<Addon> = { addon_version: config.addon_version ?? unknown, chart_digest: unknown, input_digest: unknown };
     return { planned: { ...named, ...later, ...afterApply }, replace };
   }
   try {
@@ -40,15 +45,15 @@ export async function planAddon({ prior, config, proposed, private: held }: Plan
 }
 
 interface Known {
-  readonly config: ObjectValue;
+  readonly config: Addon;
   /** The proposed value, with the cluster's name and version. */
-  readonly named: ObjectValue;
+  readonly named: Addon;
   /** null if there is none, or it is another addon. */
-  readonly prior: ObjectValue | null;
+  readonly prior: Addon | null;
   readonly target: Target;
 }
 
-async function planKnown({ config, named, prior, target }: Known, context: Context): Promise<PlanResponse> {
+async function planKnown({ config, named, prior, target }: Known, context: Context): Promise<PlanResponse<Addon>> {
   const { access } = target;
   const look = async (): Promise<{ readonly reachable: boolean; readonly record?: AddonRecord | undefined }> => {
     const survey = access && (await clusterAddons(context, access));
@@ -59,15 +64,15 @@ async function planKnown({ config, named, prior, target }: Known, context: Conte
   const imported = prior?.status === "IMPORTED" ? await look() : undefined;
   if (prior && imported?.reachable && !imported.record) return { planned: prior, diagnostics: [nothingToImport(prior)] };
   const earlier = imported?.record?.source === "catalogue" ? { ...named, addon_version: imported.record.version } : prior;
-  const value = { ...named, addon_version: catalogueVersion(config, earlier, String(target.version)) };
+  const value: Addon = { ...named, addon_version: catalogueVersion(config, earlier, target.version ?? "") };
   const desired = desiredOf(value, target, context);
   const chart = await chartDigest(desired, value, prior);
   const digest = inputDigest(desired, chart);
-  const planned = { ...value, chart_digest: chart, input_digest: digest };
+  const planned: Addon = { ...value, chart_digest: chart, input_digest: digest };
   if (prior?.input_digest === digest) {
     // With other CAs it may be a new cluster of the same name.
     const same = access !== null && access.client_ca_cert === targetOf(prior, context)?.access?.client_ca_cert;
-    const kept = Object.fromEntries(Object.keys(afterApply).map((name) => [name, prior[name] ?? null]));
+    const kept = pick(prior, namesOf(afterApply));
     return { planned: { ...planned, ...(same && isSettled(prior) ? kept : afterApply) }, diagnostics: driftWarnings(prior) };
   }
   // A managed cluster plans each of its objects several times.
@@ -80,20 +85,20 @@ async function planKnown({ config, named, prior, target }: Known, context: Conte
   return { planned: { ...planned, ...afterApply }, diagnostics: [...diagnostics, ...(prior ? driftWarnings(prior) : [])] };
 }
 
-function driftWarnings(prior: ObjectValue): readonly Diagnostic[] {
-  const lines = texts(prior.drifted).map((line) => `  ${line}`);
+function driftWarnings(prior: Addon): readonly Diagnostic[] {
+  const lines = decodeAddon(prior).drifted.map((line) => `  ${line}`);
   const detail = `These objects were changed outside Terraform, and the apply restores them:\n${lines.join("\n")}`;
   return lines.length === 0 ? [] : [warning("addon-drifted", `Addon ${prior.addon_name} has drifted`, detail)];
 }
 
-const otherImported = (prior: ObjectValue): Diagnostic =>
+const otherImported = (prior: Addon): Diagnostic =>
   error(
     "import-mismatch",
     "Imported addon does not match the configuration",
     `The import ID was ${JSON.stringify(prior.id)}, but the configuration has another cluster or addon_name. Run terraform state rm if the addon is in the state, and import it as CLUSTER:NAME.`,
   );
 
-const nothingToImport = (prior: ObjectValue): Diagnostic =>
+const nothingToImport = (prior: Addon): Diagnostic =>
   error(
     "addon-not-found",
     "Addon to import does not exist",

@@ -1,18 +1,19 @@
 // honest_addon: software in a cluster. Its code is loaded on first use, because most runs of the provider have no addon.
 import { normalize } from "../../../constructs/spec/normalize.js";
-import { kubernetesVersion } from "../../../constructs/spec/spellings.js";
 import { addonNode } from "../../composite/attributes.js";
-import { conformToSchema } from "../../composite/conform.js";
+import { unset } from "../../terraform/framework/decode.js";
+import { defineResource } from "../../terraform/framework/define.js";
 import { error } from "../../terraform/framework/diagnostic.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import { respelled } from "../shared/respell.js";
-import { respelling, withCanonicalAccess } from "../shared/spellings.js";
+import { declaredSpellings } from "../shared/spellings.js";
+import type { Addon } from "./schema.js";
 import { addonSchema } from "./schema.js";
 import { addonProblems } from "./validate.js";
 
-const applying: Resource["create"] = async (request, context) => (await import("./apply.js")).applyAddon(request, context);
+const applying: Resource<Addon>["create"] = async (request, context) => (await import("./apply.js")).applyAddon(request, context);
 
-const resource: Resource = {
+const resource: Resource = defineResource({
   name: "honest_addon",
   schema: addonSchema,
   validate: async ({ config }) => addonProblems(config),
@@ -26,14 +27,14 @@ const resource: Resource = {
   async importState(id) {
     const [, cluster, name] = /^([^:\s]+):([^:\s]+)$/.exec(id) ?? [];
     if (cluster && name)
-      return { state: conformToSchema(addonSchema.attributes, { id, cluster_name: cluster, addon_name: name, status: "IMPORTED" }) };
+      return { state: { ...unset(addonSchema.attributes), id, cluster_name: cluster, addon_name: name, status: "IMPORTED" } };
     const detail = `Got ${JSON.stringify(id)}. The ID must be CLUSTER:NAME, such as "prod:metrics-server".`;
     return { state: null, diagnostics: [error("invalid-import-id", "Invalid import ID for honest_addon", detail)] };
   },
-};
+});
 
-const withVersion = respelling({ kubernetes_version: kubernetesVersion });
+const declared = declaredSpellings(addonSchema.attributes);
 
 export const honestAddon: Resource = respelled(resource, {
-  canonical: (value) => withVersion(withCanonicalAccess(normalize(value, addonNode))),
+  canonical: (value) => declared(normalize(value, addonNode)),
 });

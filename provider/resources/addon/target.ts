@@ -7,10 +7,10 @@ import type { Access } from "../../clients/kube/access.js";
 import { attributeAt, resolve } from "../../composite/resolve.js";
 import { parseStoredSpec } from "../../composite/stored-spec.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import { hasUnknown, type ObjectValue, unknown } from "../../terraform/framework/value.js";
+import { hasUnknown, isObject, known, unknown } from "../../terraform/framework/value.js";
 import { readHandle } from "../composite/handle.js";
 import { accessFrom, isWholeAccess } from "../shared/access.js";
-import { isObject, text } from "../shared/decode.js";
+import type { Addon } from "./schema.js";
 
 /** A null stands for a value that is unknown until apply. */
 export interface Target {
@@ -20,11 +20,11 @@ export interface Target {
   readonly mirror: { readonly binaries: string | null; readonly ca: string | null };
 }
 
-const accessIn = (value: ObjectValue): Access | null =>
-  isWholeAccess(value.access) && !hasUnknown(value.access ?? null) ? accessFrom(value) : null;
+const accessIn = (value: Pick<Addon, "access">): Access | null =>
+  isWholeAccess(value.access) && !hasUnknown(value.access) ? accessFrom(value) : null;
 
 /** Undefined if the value is not the handle of a cluster. */
-function ofHandle(cluster: ObjectValue): Target | undefined {
+function ofHandle(cluster: Addon["cluster"]): Target | undefined {
   const handle = readHandle(cluster);
   const spec = handle && parseStoredSpec(handle.spec).spec;
   if (!spec) return undefined;
@@ -39,12 +39,12 @@ function ofHandle(cluster: ObjectValue): Target | undefined {
 const unknownTarget: Target = { name: null, version: null, access: null, mirror: { binaries: null, ca: null } };
 
 /** Undefined if `cluster` is known and not the handle of a cluster. */
-export function targetOf(value: ObjectValue, context: Context): Target | undefined {
+export function targetOf(value: Addon, context: Context): Target | undefined {
   const { cluster = null, mirror } = value;
-  const own = isObject(mirror) ? { mirror: { binaries: text(mirror.binaries), ca: text(mirror.ca) } } : {};
+  const own = isObject(mirror) ? { mirror: { binaries: known(mirror.binaries), ca: known(mirror.ca) } } : {};
   if (cluster === null)
-    return { ...unknownTarget, name: text(value.cluster_name), version: text(value.kubernetes_version), access: accessIn(value), ...own };
+    return { ...unknownTarget, name: known(value.cluster_name), version: known(value.kubernetes_version), access: accessIn(value), ...own };
   if (!isObject(cluster) || typeof cluster.spec !== "string") return unknownTarget;
-  const target = context.once(`addon/target/${cluster.spec}/${text(cluster.trust)}`, () => ofHandle(cluster));
+  const target = context.once(`addon/target/${cluster.spec}/${known(cluster.trust)}`, () => ofHandle(cluster));
   return target && { ...target, ...own };
 }

@@ -9,41 +9,42 @@ import { prepareOldNodes, readStanding, removeAdoption, retireOldNodes } from ".
 import { etcdAddresses } from "../../cluster/hosted/adoption/survey.js";
 import { agentSources } from "../../cluster/lifecycle/boot/gen/cloud-init-sources.js";
 import { waitOptions } from "../../cluster/lifecycle/membership/operation.js";
+import { pick } from "../../terraform/framework/decode.js";
 import { error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, StateResponse } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
 import { accessFrom } from "../shared/access.js";
-import { texts, timeoutMs } from "../shared/decode.js";
 import { capital } from "../shared/messages.js";
 import { clusterClient, clusterRunState, operationOptions } from "../shared/session.js";
-import { adoptionTimeouts } from "./schema.js";
+import { timeoutMs } from "../shared/timeouts.js";
+import type { Adoption } from "./schema.js";
+import { decodeAdoption } from "./schema.js";
 
-const clientOf = (value: ObjectValue, attribute: "access" | "old_access", context: Context) =>
-  clusterClient(context, accessFrom({ access: value[attribute] ?? null }));
-const optionsOf = (value: ObjectValue, verb: keyof typeof adoptionTimeouts, context: Context) =>
-  operationOptions(context, timeoutMs(value, verb, adoptionTimeouts[verb]), { cluster: String(value.cluster) });
+const clientOf = (value: Adoption, attribute: "access" | "old_access", context: Context) =>
+  clusterClient(context, accessFrom({ access: value[attribute] }));
+const optionsOf = (value: Adoption, verb: "create" | "delete", context: Context) =>
+  operationOptions(context, timeoutMs(decodeAdoption(value), verb), { cluster: decodeAdoption(value).cluster });
 const listed = (findings: readonly Finding[]): string => findings.map(({ message, fix }) => `- ${message} ${fix}`).join("\n");
 
-export async function createAdoption(planned: ObjectValue, context: Context): Promise<StateResponse> {
-  const of = (name: string): string => String(planned[name]);
+export async function createAdoption(planned: Adoption, context: Context): Promise<StateResponse<Adoption>> {
+  const given = decodeAdoption(planned);
   const client = clientOf(planned, "old_access", context);
   const refused = (code: string, detail: string) => ({
     state: null,
-    diagnostics: [error(code, `Cannot adopt cluster ${of("cluster")}`, detail)],
+    diagnostics: [error(code, `Cannot adopt cluster ${given.cluster}`, detail)],
   });
-  const checked = await checkAdoption(client, of("sa_pub"), { signal: context.signal });
+  const checked = await checkAdoption(client, given.sa_pub, { signal: context.signal });
   if (!checked.ok)
     return refused(
       "adoption-unreachable",
       `${capital(describeFailure(checked.failure))}. Check control_plane.adopt.endpoint, which is ${client.endpoint}.`,
     );
   const { found, obstacles, warnings } = checked.value;
-  const claimed = { version: of("version"), pod_ipv4_cidr: of("pod_ipv4_cidr"), service_ipv4_cidr: of("service_ipv4_cidr") };
-  const against = [...obstacles, ...mismatches(found, { ...claimed, cert_names: texts(planned.cert_names) })];
+  const claimed = pick(given, ["version", "pod_ipv4_cidr", "service_ipv4_cidr", "cert_names"]);
+  const against = [...obstacles, ...mismatches(found, claimed)];
   if (against.length > 0) return refused("adoption-refused", `The cluster was not changed.\n${listed(against)}`);
 
-  const endpoint = { name: of("endpoint_name"), address: of("endpoint_address"), port: Number(planned.endpoint_port) };
-  const input = { uid: of("uid"), endpoint, namespace: of("namespace"), konnectivityPort: Number(planned.konnectivity_port) };
+  const endpoint = { name: given.endpoint_name, address: given.endpoint_address, port: given.endpoint_port };
+  const input = { uid: given.uid, endpoint, namespace: given.namespace, konnectivityPort: given.konnectivity_port };
   const nodes = await prepareOldNodes(client, adoptionObjects(input, agentSources), optionsOf(planned, "create", context));
   if (!nodes.ok)
     return refused(
@@ -51,19 +52,19 @@ export async function createAdoption(planned: ObjectValue, context: Context): Pr
       `${capital(describeFailure(nodes.failure))}. The control plane was not changed, and the next apply continues from here.`,
     );
   const diagnostics =
-    warnings.length > 0 ? [warning("adoption-changes", `Adoption changes cluster ${of("cluster")}`, listed(warnings))] : [];
+    warnings.length > 0 ? [warning("adoption-changes", `Adoption changes cluster ${given.cluster}`, listed(warnings))] : [];
   return { state: { ...planned, nodes: nodes.value, control_plane_addresses: etcdAddresses(found) }, diagnostics };
 }
 
 const reachMs = 60_000;
 const byHand = `kubectl delete node -l ${adoptedLabel}`;
 
-export async function deleteAdoption(prior: ObjectValue, context: Context): Promise<StateResponse> {
+export async function deleteAdoption(prior: Adoption, context: Context): Promise<StateResponse<Adoption>> {
   // The control plane is gone by now.
   if (clusterRunState(context, accessFrom(prior)).isTornDown) return { state: null };
   const options = optionsOf(prior, "delete", context);
   const summary = `Cannot remove the old nodes of cluster ${prior.cluster}`;
-  const kept = (code: string, detail: string): StateResponse => ({ state: prior, diagnostics: [error(code, summary, detail)] });
+  const kept = (code: string, detail: string): StateResponse<Adoption> => ({ state: prior, diagnostics: [error(code, summary, detail)] });
   const failed = (failure: Failure) => kept("adoption-failed", `${capital(describeFailure(failure))}. The next apply continues from here.`);
   // The old endpoint is the only one before the migration, and ends with the DaemonSet after it.
   const reach = async (attribute: "access" | "old_access") => {

@@ -1,24 +1,22 @@
 // honest_adoption: the old nodes of a kubeadm cluster, from before its control plane migrates until node groups have replaced them.
 import { firstFew } from "../../cluster/hosted/adoption/findings.js";
+import { defineResource } from "../../terraform/framework/define.js";
 import { warning } from "../../terraform/framework/diagnostic.js";
 import type { Resource } from "../../terraform/framework/resource.js";
 import { unknown } from "../../terraform/framework/value.js";
-import { badTimeouts, texts } from "../shared/decode.js";
-import { badTimeout } from "../shared/messages.js";
-import { adoptionSchema } from "./schema.js";
+import { adoptionSchema, decodeAdoption } from "./schema.js";
 
 /** Running pods are never updated: on a drained control plane node, the kubelet reaches the API only through its pod. */
-export const honestAdoption: Resource = {
+export const honestAdoption: Resource = defineResource({
   name: "honest_adoption",
   schema: adoptionSchema,
-  validate: async ({ config }) => badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
 
   async plan({ prior, proposed }) {
     if (proposed !== null)
       return {
         planned: { ...proposed, nodes: prior?.nodes ?? unknown, control_plane_addresses: prior?.control_plane_addresses ?? unknown },
       };
-    const detail = `If the control plane has migrated and the cluster stays, this apply drains ${firstFew(texts(prior?.nodes))} and deletes their Nodes. The old endpoint then stops answering.`;
+    const detail = `If the control plane has migrated and the cluster stays, this apply drains ${firstFew(prior ? decodeAdoption(prior).nodes : [])} and deletes their Nodes. The old endpoint then stops answering.`;
     return {
       planned: null,
       diagnostics: [warning("adoption-drains", `The old nodes of cluster ${prior?.cluster} will be drained`, detail)],
@@ -31,4 +29,4 @@ export const honestAdoption: Resource = {
   delete: async ({ prior }, context) => (await import("./operations.js")).deleteAdoption(prior, context),
 
   importRefused: "Apply the configuration instead: honest_adoption takes over the DaemonSet of an earlier attempt.",
-};
+});

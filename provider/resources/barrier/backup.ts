@@ -10,18 +10,38 @@ import {
   shortestPassphrase,
   within,
 } from "../../../constructs/spec/rules/backup.js";
+import { baseUrl, durationOrOff } from "../../../constructs/spec/spellings.js";
 import type { BackupKeys, BackupPolicy } from "../../cluster/components/parts.js";
+import { decodeValue, namesOf } from "../../terraform/framework/decode.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
-import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { isObject, text } from "../shared/decode.js";
+import type { DecodedValue, ValueOf } from "../../terraform/framework/typed.js";
+import { isUnknown, known } from "../../terraform/framework/value.js";
 
-const defaults = { schedule: "6h", keep: 8, drill_every: "24h", target_keep: 30, region: "us-east-1" } as const;
+const optionalKey = (description: string) => ({ type: "string", optional: true, sensitive: true, description }) as const;
 
-const key = (description: string): Attribute => ({ type: "string", required: true, sensitive: true, description });
-const optionalKey = (description: string): Attribute => ({ type: "string", optional: true, sensitive: true, description });
+const interval = (what: string, bounds: { readonly min: number; readonly max: number }, fallback: string) =>
+  ({
+    type: "string",
+    optional: true,
+    fallback,
+    spelling: durationOrOff,
+    format: { allowed: describeBounds(bounds), accepts: (text: string) => within(scheduleSeconds(text), bounds) },
+    description: `Interval between ${what}, ${describeBounds(bounds)}. Default ${fallback}.`,
+  }) as const;
 
-export const s3Attribute: Attribute = {
+const kept = (where: string, fallback: number, max: number) =>
+  ({
+    type: "number",
+    optional: true,
+    fallback,
+    range: { min: 1, max },
+    description: `Number of snapshots to keep ${where}. Default ${fallback}.`,
+  }) as const;
+
+const invalid = { code: "invalid-backup", summary: "Invalid backup setting" };
+
+export const s3Attribute = {
   required: true,
   description: "A bucket on any S3-compatible server.",
   nested: {
@@ -30,11 +50,22 @@ export const s3Attribute: Attribute = {
       endpoint: {
         type: "string",
         required: true,
+        spelling: baseUrl,
         description: 'URL at which control plane nodes reach the server, such as "https://s3.example.com".',
       },
       bucket: { type: "string", required: true, description: "Name of an existing bucket." },
-      prefix: { type: "string", optional: true, description: 'Prefix of all object keys, such as "clusters/". Default none.' },
-      region: { type: "string", optional: true, description: "Region that requests are signed for. Default us-east-1." },
+      prefix: {
+        type: "string",
+        optional: true,
+        fallback: "",
+        description: 'Prefix of all object keys, such as "clusters/". Default none.',
+      },
+      region: {
+        type: "string",
+        optional: true,
+        fallback: "us-east-1",
+        description: "Region that requests are signed for. Default us-east-1.",
+      },
       access_key_id: optionalKey("Access key of the control plane nodes. Required unless instance_profile is true."),
       secret_access_key: optionalKey("Secret of the access key."),
       session_token: optionalKey("Session token of temporary credentials. Apply a new one before it expires."),
@@ -50,26 +81,20 @@ export const s3Attribute: Attribute = {
       },
     },
   },
-};
+} as const satisfies Attribute;
 
-export const backupAttribute: Attribute = {
+export const backupAttribute = {
   optional: true,
+  fallback: {},
+  invalid,
   description:
     "etcd snapshots. By default each control plane node takes one every 6h, keeps 8 on its disk and tests a restore every 24h; nothing is uploaded. Agents apply a change in place within a minute.",
   nested: {
     mode: "single",
     attributes: {
-      schedule: {
-        type: "string",
-        optional: true,
-        description: `Interval between snapshots on each control plane node, ${describeBounds(scheduleBounds)}. Default ${defaults.schedule}.`,
-      },
-      keep: { type: "number", optional: true, description: `Number of snapshots to keep on each etcd disk. Default ${defaults.keep}.` },
-      drill_every: {
-        type: "string",
-        optional: true,
-        description: `Interval between test restores, ${describeBounds(drillBounds)}. Default ${defaults.drill_every}.`,
-      },
+      schedule: interval("snapshots on each control plane node", scheduleBounds, "6h"),
+      keep: kept("on each etcd disk", 8, 100),
+      drill_every: interval("test restores", drillBounds, "24h"),
       target: {
         optional: true,
         description: "Where one control plane node uploads an encrypted copy of its latest snapshot. Default none.",
@@ -77,108 +102,81 @@ export const backupAttribute: Attribute = {
           mode: "single",
           attributes: {
             s3: s3Attribute,
-            passphrase: key(
-              `Encrypts all uploads; at least ${shortestPassphrase} characters. Store it outside the cluster: no upload can be decrypted without it.`,
-            ),
-            keep: {
-              type: "number",
-              optional: true,
-              description: `Number of snapshots to keep in the bucket. Default ${defaults.target_keep}.`,
+            passphrase: {
+              type: "string",
+              required: true,
+              sensitive: true,
+              format: { allowed: `at least ${shortestPassphrase} characters long`, accepts: (text) => text.length >= shortestPassphrase },
+              description: `Encrypts all uploads; at least ${shortestPassphrase} characters. Store it outside the cluster: no upload can be decrypted without it.`,
             },
+            keep: kept("in the bucket", 30, 1000),
           },
         },
       },
     },
   },
-};
+} as const satisfies Attribute;
 
-const part = (value: ObjectValue, name: string): ObjectValue => {
-  const found = value[name];
-  return isObject(found) ? found : {};
-};
+type Bucket = DecodedValue<typeof s3Attribute>;
+type WithBackup = { readonly backup: ValueOf<typeof backupAttribute> };
 
-/** The settings that are not secret. Unknown and null values count as unset. */
-export function backupPolicy(value: ObjectValue): BackupPolicy {
-  const backup = part(value, "backup");
-  const target = part(backup, "target");
-  const to = part(target, "s3");
-  const prefix = text(to.prefix) ?? "";
+export const bucketPlace = ({ endpoint, bucket, prefix, region, ca }: Bucket) => ({
+  endpoint: endpoint.replace(/\/$/, ""),
+  bucket,
+  prefix: prefix === "" || prefix.endsWith("/") ? prefix : `${prefix}/`,
+  region,
+  ca: ca === null ? null : canonicalCertificates(ca),
+});
+
+export const bucketKeys = ({ access_key_id, secret_access_key, session_token }: Bucket) => ({
+  access_key_id: access_key_id ?? "",
+  secret_access_key: secret_access_key ?? "",
+  ...(session_token ? { session_token } : {}),
+});
+
+/** The settings that are not secret. */
+export function backupPolicy({ backup }: WithBackup): BackupPolicy {
+  const { schedule, keep, drill_every, target } = decodeValue(backupAttribute, backup);
   return {
-    every_seconds: scheduleSeconds(text(backup.schedule) ?? defaults.schedule),
-    keep: Number(backup.keep ?? defaults.keep),
-    drill_seconds: scheduleSeconds(text(backup.drill_every) ?? defaults.drill_every),
-    target: isObject(backup.target)
-      ? {
-          endpoint: (text(to.endpoint) ?? "").replace(/\/$/, ""),
-          bucket: text(to.bucket) ?? "",
-          prefix: prefix === "" || prefix.endsWith("/") ? prefix : `${prefix}/`,
-          region: text(to.region) ?? defaults.region,
-          ca: typeof to.ca === "string" ? canonicalCertificates(to.ca) : null,
-          keep: Number(target.keep ?? defaults.target_keep),
-          ...(to.instance_profile === true ? { instance_profile: true } : {}),
-        }
-      : null,
+    every_seconds: scheduleSeconds(schedule),
+    keep,
+    drill_seconds: scheduleSeconds(drill_every),
+    target: target && { ...bucketPlace(target.s3), keep: target.keep, ...(target.s3.instance_profile ? { instance_profile: true } : {}) },
   };
 }
 
 /** Returns undefined if there is no backup target. */
-export function backupKeys(value: ObjectValue): BackupKeys | undefined {
-  const target = part(value, "backup").target;
-  if (!isObject(target)) return undefined;
-  const to = part(target, "s3");
-  const passphrase = text(target.passphrase) ?? "";
-  if (to.instance_profile === true) return { passphrase };
-  const token = text(to.session_token);
-  return {
-    access_key_id: text(to.access_key_id) ?? "",
-    secret_access_key: text(to.secret_access_key) ?? "",
-    ...(token ? { session_token: token } : {}),
-    passphrase,
-  };
+export function backupKeys({ backup }: WithBackup): BackupKeys | undefined {
+  const { target } = decodeValue(backupAttribute, backup);
+  if (target === null) return undefined;
+  const { s3, passphrase } = target;
+  return s3.instance_profile ? { passphrase } : { ...bucketKeys(s3), passphrase };
 }
 
-/** Validates the known values. Messages never include a secret. */
-export function backupProblems(config: ObjectValue): readonly Diagnostic[] {
-  const backup = part(config, "backup");
-  const target = part(backup, "target");
-  const to = part(target, "s3");
-  const policy = backupPolicy(config);
-  const wrong = (path: readonly string[], detail: string): readonly Diagnostic[] => [
-    error("invalid-backup", "Invalid backup setting", `${["backup", ...path].join(".")} ${detail}.`, ["backup", ...path]),
+/** Validates the known values of the bucket. Messages never include a secret. */
+export function backupProblems({ backup }: WithBackup): readonly Diagnostic[] {
+  const s3 = known(known(known(backup)?.target)?.s3);
+  if (s3 === null) return [];
+  const wrong = (field: string, detail: string): readonly Diagnostic[] => [
+    error(invalid.code, invalid.summary, `backup.target.s3.${field} ${detail}.`, ["backup", "target", "s3", field]),
   ];
-  const count = (path: readonly string[], got: unknown, most: number): readonly Diagnostic[] =>
-    typeof got !== "number" || (Number.isInteger(got) && got >= 1 && got <= most)
-      ? []
-      : wrong(path, `is ${got}. Allowed: a whole number, 1 to ${most}`);
-  const given = (value: unknown): value is string => typeof value === "string";
+  const endpoint = known(s3.endpoint);
+  const prefix = known(s3.prefix);
+  // These may turn out to be null.
+  const unknowns: readonly unknown[] = namesOf(s3).filter((field) => isUnknown(s3[field]));
   return [
-    ...(within(policy.every_seconds, scheduleBounds)
-      ? []
-      : wrong(["schedule"], `is ${JSON.stringify(backup.schedule)}. Allowed: ${describeBounds(scheduleBounds)}`)),
-    ...(within(policy.drill_seconds, drillBounds)
-      ? []
-      : wrong(["drill_every"], `is ${JSON.stringify(backup.drill_every)}. Allowed: ${describeBounds(drillBounds)}`)),
-    ...count(["keep"], backup.keep, 100),
-    ...count(["target", "keep"], target.keep, 1000),
-    ...(given(to.endpoint) && !isEndpoint(to.endpoint)
-      ? wrong(["target", "s3", "endpoint"], `is ${JSON.stringify(to.endpoint)}. Use an http or https URL with a host and an optional port`)
+    ...(endpoint !== null && !isEndpoint(endpoint)
+      ? wrong("endpoint", `is ${JSON.stringify(endpoint)}. Use an http or https URL with a host and an optional port`)
       : []),
-    ...(given(to.prefix) && /^\/|\/\//.test(to.prefix)
-      ? wrong(
-          ["target", "s3", "prefix"],
-          `is ${JSON.stringify(to.prefix)}. Separate folders with single slashes, and do not start with one`,
-        )
+    ...(prefix !== null && /^\/|\/\//.test(prefix)
+      ? wrong("prefix", `is ${JSON.stringify(prefix)}. Separate folders with single slashes, and do not start with one`)
       : []),
-    ...(given(target.passphrase) && target.passphrase.length < shortestPassphrase
-      ? wrong(["target", "passphrase"], `has ${target.passphrase.length} characters. Use at least ${shortestPassphrase}`)
-      : []),
-    ...(isObject(target.s3) && !isUnknown(to.instance_profile ?? null) ? credentialRules(to) : [])
-      // a value that is not known yet may turn out to be null
-      .filter(({ path }) => !isUnknown(to[String(path.at(-1))] ?? null))
-      .flatMap(({ path, message, fix }) => wrong(path.slice(1).map(String), `${message}. Fix: ${fix}`)),
-    ...(to.session_token === "" ? wrong(["target", "s3", "session_token"], "is empty. Set the token, or leave it out") : []),
-    ...["access_key_id", "secret_access_key"].flatMap((name) =>
-      to[name] === "" ? wrong(["target", "s3", name], "is empty. Set the key that control plane nodes use for the bucket") : [],
+    ...(isUnknown(s3.instance_profile) ? [] : credentialRules(s3))
+      .filter(({ path }) => !unknowns.includes(path.at(-1)))
+      .flatMap(({ path, message, fix }) => wrong(`${path.at(-1)}`, `${message}. Fix: ${fix}`)),
+    ...(s3.session_token === "" ? wrong("session_token", "is empty. Set the token, or leave it out") : []),
+    ...(["access_key_id", "secret_access_key"] as const).flatMap((field) =>
+      s3[field] === "" ? wrong(field, "is empty. Set the key that control plane nodes use for the bucket") : [],
     ),
   ];
 }

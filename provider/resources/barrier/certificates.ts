@@ -1,42 +1,47 @@
 // The certificate policy that agents receive, and the plan's warning about expiring certificates.
 import { toSeconds } from "../../../constructs/spec/duration.js";
 import { minLifetimeSeconds, minRenewBeforeSeconds } from "../../../constructs/spec/rules/certificates.js";
+import { duration } from "../../../constructs/spec/spellings.js";
 import type { CertificatePolicy } from "../../cluster/components/parts.js";
 import type { NodeFacts } from "../../cluster/lifecycle/rollout/facts.js";
+import { decoder } from "../../terraform/framework/decode.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
-import type { Attribute } from "../../terraform/framework/schema.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { text } from "../shared/decode.js";
+import type { Attributes } from "../../terraform/framework/schema.js";
+import type { Values } from "../../terraform/framework/typed.js";
+import { known } from "../../terraform/framework/value.js";
 
-const defaultLifetime = "8760h";
-
-export const certificateAttributes: Readonly<Record<string, Attribute>> = {
+export const certificateAttributes = {
   certificate_lifetime: {
     type: "string",
     optional: true,
-    default: defaultLifetime,
+    default: "8760h",
+    spelling: duration,
     description:
       'Validity period of node and component certificates, such as "8760h" or "90m"; at least 3m. Default 8760h. Updated in place: agents renew certificates that are valid for longer.',
   },
   certificate_renew_before: {
     type: "string",
     optional: true,
+    spelling: duration,
     description: "How long before it expires a certificate is renewed; at least 1m. Default a third of certificate_lifetime.",
   },
-};
+} as const satisfies Attributes;
 
-const seconds = (duration: string): number => toSeconds(duration) ?? Number.NaN;
+type Certificates = Values<typeof certificateAttributes>;
+const decode = decoder(certificateAttributes);
+
+const seconds = (text: string): number => toSeconds(text) ?? Number.NaN;
 
 /** Unknown and null values count as unset. Nothing is applied before both attributes are known. */
-export function certificatePolicy(value: ObjectValue): CertificatePolicy {
-  const lifetimeSeconds = seconds(text(value.certificate_lifetime) ?? defaultLifetime);
-  const window = text(value.certificate_renew_before);
+export function certificatePolicy(value: Certificates): CertificatePolicy {
+  const { certificate_lifetime: lifetime, certificate_renew_before: window } = decode(value);
+  const lifetimeSeconds = seconds(lifetime);
   return { lifetimeSeconds, renewBeforeSeconds: window === null ? Math.floor(lifetimeSeconds / 3) : seconds(window) };
 }
 
-export function certificateProblems(config: ObjectValue): readonly Diagnostic[] {
+export function certificateProblems(config: Certificates): readonly Diagnostic[] {
   const { lifetimeSeconds, renewBeforeSeconds } = certificatePolicy(config);
-  const wrong = (name: string, allowed: string): readonly Diagnostic[] => [
+  const wrong = (name: keyof Certificates, allowed: string): readonly Diagnostic[] => [
     error(
       "invalid-certificate-duration",
       "Invalid certificate duration",
@@ -45,7 +50,7 @@ export function certificateProblems(config: ObjectValue): readonly Diagnostic[] 
     ),
   ];
   if (!(lifetimeSeconds >= minLifetimeSeconds)) return wrong("certificate_lifetime", "at least 3m");
-  if (text(config.certificate_renew_before) === null) return [];
+  if (known(config.certificate_renew_before) === null) return [];
   return renewBeforeSeconds >= minRenewBeforeSeconds && renewBeforeSeconds < lifetimeSeconds
     ? []
     : wrong("certificate_renew_before", `at least 1m and less than certificate_lifetime (${lifetimeSeconds} s)`);

@@ -1,45 +1,37 @@
 // The attribute control_plane of honest_barrier: where the control plane runs, and the refusal to change that without a migration.
+
+import { decodeValue } from "../../terraform/framework/decode.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
-import type { Attribute } from "../../terraform/framework/schema.js";
-import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { isObject, text, texts } from "../shared/decode.js";
-import { isRestoreAhead } from "./versions.js";
+import { hasUnknown } from "../../terraform/framework/value.js";
+import type { Described } from "./cluster-attributes.js";
+import { clusterAttributes } from "./cluster-attributes.js";
 
-export const controlPlaneAttribute: Attribute = {
-  optional: true,
-  description:
-    "Set if the control plane is hosted or migrating. A change of shard is refused unless from names the previous place, or a snapshot is restored. Default: dedicated.",
-  nested: {
-    mode: "single",
-    attributes: {
-      shard: { type: "string", optional: true, description: "The shard that hosts the control plane. Default: it is dedicated." },
-      members: { type: { list: "string" }, optional: true, description: "Names of the members in that shard." },
-      from: { type: "string", optional: true, description: 'During a migration: "dedicated", "hosted" or "adopted".' },
-      from_shard: { type: "string", optional: true, description: 'With from "hosted": the shard that the control plane leaves.' },
-    },
-  },
-};
+type Placed = Pick<Described, "control_plane">;
 
-const fieldsOf = ({ control_plane: given }: ObjectValue): ObjectValue => (isObject(given) ? given : {});
+export const placeOf = ({ control_plane }: Placed) => decodeValue(clusterAttributes.control_plane, control_plane);
 
-export const isHosted = (barrier: ObjectValue): boolean => text(fieldsOf(barrier).shard) !== null;
-export const hostedMembersOf = (barrier: ObjectValue): readonly string[] => texts(fieldsOf(barrier).members);
+export const isHosted = (barrier: Placed): boolean => placeOf(barrier).shard !== null;
 
 /** Whether machines of the cluster run etcd, and so need the keys of the CAs and of the backup target. */
-export const hasControlPlaneNodes = (barrier: ObjectValue): boolean => !isHosted(barrier) || fieldsOf(barrier).from === "dedicated";
+export const hasControlPlaneNodes = (barrier: Placed): boolean => !isHosted(barrier) || placeOf(barrier).from === "dedicated";
+
+const restoreNumberOf = ({ restore_number }: Described): number => decodeValue(clusterAttributes.restore_number, restore_number);
+
+/** Whether the configuration requests a restore that has not completed yet. */
+export const isRestoreAhead = (prior: Described, proposed: Described): boolean => restoreNumberOf(proposed) > restoreNumberOf(prior);
 
 const machines = "the cluster's machines";
 
 /** The place that the control plane runs in or migrates to, and the one that it leaves, as they read in a sentence. */
-function placesOf(barrier: ObjectValue): { readonly at: string; readonly from: string | null } {
-  const { shard, from, from_shard } = fieldsOf(barrier);
+function placesOf(barrier: Placed): { readonly at: string; readonly from: string | null } {
+  const { shard, from, from_shard } = placeOf(barrier);
   const sources: Readonly<Record<string, string>> = { dedicated: machines, hosted: `shard ${from_shard}`, adopted: "the adopted machines" };
-  return { at: text(shard) === null ? machines : `shard ${shard}`, from: sources[text(from) ?? ""] ?? null };
+  return { at: shard === null ? machines : `shard ${shard}`, from: sources[from ?? ""] ?? null };
 }
 
 /** The new place would start empty, and the old one would be deleted with all data. */
-export function otherPlaceRefusal(prior: ObjectValue | null, proposed: ObjectValue): readonly Diagnostic[] {
-  if (prior === null || hasUnknown(proposed.control_plane ?? null)) return [];
+export function otherPlaceRefusal(prior: Described | null, proposed: Described): readonly Diagnostic[] {
+  if (prior === null || hasUnknown(proposed.control_plane)) return [];
   const before = placesOf(prior);
   const now = placesOf(proposed);
   if (now.from === null && isRestoreAhead(prior, proposed)) return [];

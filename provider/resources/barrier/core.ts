@@ -1,6 +1,5 @@
 // Builds the core components of one honest_barrier, with their digest. Pure, except that it packs the agent.
 
-import { cniOf } from "../../../constructs/spec/pod-networks.js";
 import { pinsOf } from "../../../constructs/spec/version.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { coreObjects, coreVersion } from "../../cluster/components/build.js";
@@ -8,14 +7,15 @@ import type { PartToInstall } from "../../cluster/components/install-parts.js";
 import type { CoreInput } from "../../cluster/components/parts.js";
 import { oldestOf } from "../../cluster/lifecycle/rollout/versions.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
+import { hasUnknown, known } from "../../terraform/framework/value.js";
 import { packedAgent } from "../shared/agent.js";
-import { text, texts } from "../shared/decode.js";
 import { backupKeys, backupPolicy } from "./backup.js";
 import { certificatePolicy } from "./certificates.js";
 import { hasControlPlaneNodes, isHosted } from "./control-plane.js";
 import { hasUnknownPart, partFingerprints, partsToInstall } from "./parts/evaluate.js";
 import { systemParts } from "./parts/registry.js";
+import type { Barrier } from "./schema.js";
+import { decodeBarrier } from "./schema.js";
 
 export interface Core {
   readonly objects: readonly KubeObject[];
@@ -29,8 +29,8 @@ export interface Core {
 const firstKubeRouter = "2.1.0";
 
 /** An existing cluster keeps its version until the user sets another, because its mirror or machine image may hold only that one. */
-export const keptKubeRouter = (prior: ObjectValue | null, kubernetes: string | null): string | undefined =>
-  prior === null ? pinsOf(kubernetes ?? "")?.kubeRouter : (text(prior.kube_router_version) ?? firstKubeRouter);
+export const keptKubeRouter = (prior: Barrier | null, kubernetes: string | null): string | undefined =>
+  prior === null ? pinsOf(kubernetes ?? "")?.kubeRouter : (known(prior.kube_router_version) ?? firstKubeRouter);
 
 const needed = [
   "cluster",
@@ -52,31 +52,32 @@ const needed = [
 ] as const;
 
 /** Returns undefined if an input is still unknown or the version is not supported. */
-export async function coreOf(value: ObjectValue, kubernetes: string, context: Context): Promise<Core | undefined> {
-  if (needed.some((name) => hasUnknown(value[name] ?? null)) || hasUnknownPart(systemParts, value)) return undefined;
+export async function coreOf(value: Barrier, kubernetes: string, context: Context): Promise<Core | undefined> {
+  if (needed.some((name) => hasUnknown(value[name])) || hasUnknownPart(systemParts, value)) return undefined;
   const components = pinsOf(kubernetes);
   if (!components) return undefined;
   const agent = await packedAgent(context);
+  const barrier = decodeBarrier(value);
   const input: CoreInput = {
-    cluster: String(value.cluster),
+    cluster: barrier.cluster,
     version: kubernetes,
-    endpointName: String(value.endpoint_name),
-    endpointPort: Number(value.endpoint_port ?? 6443),
-    podCidr: String(value.pod_ipv4_cidr),
-    serviceCidr: String(value.service_ipv4_cidr),
+    endpointName: barrier.endpoint_name,
+    endpointPort: barrier.endpoint_port,
+    podCidr: barrier.pod_ipv4_cidr,
+    serviceCidr: barrier.service_ipv4_cidr,
     clusterDomain: "cluster.local",
-    cni: cniOf(value.cni),
-    podTraffic: value.pod_traffic === "tunnelled" ? "tunnelled" : "routed",
+    cni: barrier.cni,
+    podTraffic: barrier.pod_traffic,
     coredns: components.coredns,
-    kubeRouter: text(value.kube_router_version) ?? components.kubeRouter,
+    kubeRouter: barrier.kube_router_version ?? components.kubeRouter,
     certificates: certificatePolicy(value),
-    ...(typeof value.rotation === "string" ? { rotation: value.rotation } : {}),
+    ...(barrier.rotation === null ? {} : { rotation: barrier.rotation }),
     backup: backupPolicy(value),
     backupKeys: backupKeys(value),
     ...(isHosted(value) ? { hosted: { hasControlPlaneNodes: hasControlPlaneNodes(value) } } : {}),
-    ...(typeof value.konnectivity_port === "number" ? { konnectivityPort: value.konnectivity_port } : {}),
-    selfHeal: value.self_heal !== false,
-    adminGroups: texts(value.admin_groups),
+    ...(barrier.konnectivity_port === null ? {} : { konnectivityPort: barrier.konnectivity_port }),
+    selfHeal: barrier.self_heal,
+    adminGroups: barrier.admin_groups,
     agent,
   };
   const objects = coreObjects(input);

@@ -5,19 +5,19 @@ import { type CloudVolume, cloudNames, describeVolume, listVolumes } from "../..
 import { teardown } from "../../cluster/components/teardown.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, StateResponse } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { timeoutMs } from "../shared/decode.js";
 import { capital } from "../shared/messages.js";
 import { clusterClient, clusterRunState, operationOptions } from "../shared/session.js";
+import { timeoutMs } from "../shared/timeouts.js";
 import { tornDownClusters } from "../shared/torn-down.js";
-import { integrationOf } from "./parts/cloud-integration.js";
-import { barrierInput } from "./schema.js";
+import { integrationOf } from "./integration.js";
+import type { Barrier } from "./schema.js";
+import { barrierInput, decodeBarrier } from "./schema.js";
 
 /** honest_local_api deletes what the cluster does not, so a broken controller need not hold up the destroy of a local cluster. */
 const localLimitMs = 120_000;
 
-function whatMayBeLeft(prior: ObjectValue): string {
-  const cluster = String(prior.cluster);
+function whatMayBeLeft(prior: Barrier): string {
+  const { cluster } = decodeBarrier(prior);
   const integration = integrationOf(prior);
   const names = integration && cloudNames[integration.cloud];
   if (!names) return "Check the cloud for load balancers and volumes that Kubernetes created.";
@@ -29,7 +29,7 @@ function whatMayBeLeft(prior: ObjectValue): string {
   return `These may be left in the cloud: ${left.join("; ")}.${blocks}`;
 }
 
-function skippedWarning(prior: ObjectValue, failure: Failure): Diagnostic {
+function skippedWarning(prior: Barrier, failure: Failure): Diagnostic {
   const detail = `${capital(describeFailure(failure))}. The machines are destroyed anyway. ${whatMayBeLeft(prior)}`;
   return failure.kind === "unreachable"
     ? warning("teardown-unreachable", `Cluster ${prior.cluster} is unreachable during teardown`, detail)
@@ -45,15 +45,15 @@ function keptWarning(cluster: string, mode: "keep" | "delete", volumes: readonly
   );
 }
 
-export async function tearDown(prior: ObjectValue, context: Context): Promise<StateResponse> {
+export async function tearDown(prior: Barrier, context: Context): Promise<StateResponse<Barrier>> {
   const { cluster, access } = barrierInput(prior);
   const client = clusterClient(context, access);
-  const volumes = prior.on_destroy_volumes === "delete" ? "delete" : "keep";
+  const volumes = decodeBarrier(prior).on_destroy_volumes;
   const isLocal = integrationOf(prior)?.cloud === "local";
   // Set the flags in this process first, so that nodes can be removed even if the API is unreachable.
   clusterRunState(context, access).markTornDown();
   tornDownClusters(context).set(cluster, volumes);
-  const limitMs = Math.min(timeoutMs(prior, "delete", "10m"), isLocal ? localLimitMs : Number.POSITIVE_INFINITY);
+  const limitMs = Math.min(timeoutMs(decodeBarrier(prior), "delete"), isLocal ? localLimitMs : Number.POSITIVE_INFINITY);
   const left = await teardown(client, { volumes, ...operationOptions(context, limitMs, { cluster }) });
   if (left === undefined) {
     const kept = await listVolumes(client, { signal: context.signal });

@@ -1,18 +1,7 @@
-// The self_heal attribute, and the plan's warning about problems that agents report.
+// The plan's warning about problems that agents report.
 
 import type { NodeFacts } from "../../cluster/lifecycle/rollout/facts.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
-import type { Attribute } from "../../terraform/framework/schema.js";
-
-export const healthAttributes: Readonly<Record<string, Attribute>> = {
-  self_heal: {
-    type: "bool",
-    optional: true,
-    default: true,
-    description:
-      "Whether the node agent repairs the kubelet, containerd and etcd, including an etcd that is out of space. If false, it only reports failures. Default true. A change takes effect in place.",
-  },
-};
 
 /** At most one warning for the cluster. Ignores agents that have stopped reporting, because their last report may be outdated. */
 export function healthWarnings(cluster: string, nodes: Readonly<Record<string, NodeFacts>>): readonly Diagnostic[] {

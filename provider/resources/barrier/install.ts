@@ -8,17 +8,18 @@ import type { PendingNode } from "../../cluster/lifecycle/membership/member.js";
 import { migrationOf } from "../../cluster/lifecycle/rollout/migration-lease.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, StateResponse } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
+import { known } from "../../terraform/framework/value.js";
 import { seenShards } from "../shard/tenants.js";
 import { stagesOf } from "../shared/boot-stages.js";
-import { text, timeoutMs } from "../shared/decode.js";
 import { clusterClient, clusterRunState, operationOptions } from "../shared/session.js";
+import { timeoutMs } from "../shared/timeouts.js";
 import { coreKubernetes, coreOf } from "./core.js";
 import { agentsNotReporting, dnsNotReady, keepUserError, notReadyError, partError, partNotReady, unknownVersion } from "./messages.js";
 import { isMigrating } from "./migration.js";
 import { isOn } from "./parts/evaluate.js";
 import { systemParts } from "./parts/registry.js";
-import { type BarrierInput, barrierInput } from "./schema.js";
+import type { Barrier } from "./schema.js";
+import { type BarrierInput, barrierInput, decodeBarrier } from "./schema.js";
 import { seenVersions, versionsIn } from "./versions.js";
 
 /** The names under which the API servers report their versions. */
@@ -34,14 +35,14 @@ function expected(pendingNodes: ReadonlyMap<string, PendingNode>, { members, wor
 }
 
 export async function install(
-  { prior, planned, private: seen }: ApplyRequest,
+  { prior, planned, private: seen }: ApplyRequest<Barrier>,
   context: Context,
   verb: "create" | "update",
-): Promise<StateResponse> {
+): Promise<StateResponse<Barrier>> {
   const input = barrierInput(planned);
   const client = clusterClient(context, input.access);
-  const options = operationOptions(context, timeoutMs(planned, verb, "30m"), { cluster: input.cluster });
-  const fail = (diagnostic: Diagnostic): StateResponse => ({ state: prior, diagnostics: [diagnostic] });
+  const options = operationOptions(context, timeoutMs(decodeBarrier(planned), verb), { cluster: input.cluster });
+  const fail = (diagnostic: Diagnostic): StateResponse<Barrier> => ({ state: prior, diagnostics: [diagnostic] });
 
   // Apply what was planned, even if the running versions have changed since.
   const core = await coreOf(planned, coreKubernetes(input.version, Object.values(seenVersions(seen).running)), context).catch(
@@ -52,9 +53,9 @@ export async function install(
   const parts = await core.parts().catch(keepUserError);
   if (parts instanceof UserError) return fail(partError(parts));
   const run = clusterRunState(context, input.access);
-  const rotates = text(prior?.rotation) !== input.rotation;
+  const rotates = known(prior?.rotation) !== input.rotation;
   const stages = [
-    ...(await stagesOf(Array.isArray(planned.boot_stages) ? planned.boot_stages : [null], "control-plane")),
+    ...(await stagesOf(known(planned.boot_stages) ?? [null], "control-plane")),
     // This release planned the initial workers. Later workers get their boot stage from their honest_node.
     ...(input.workers.length > 0 ? await stagesOf([null], "worker") : []),
   ];
@@ -86,7 +87,7 @@ export async function install(
     if (!withdrawn.ok) return fail(notReadyError(input, withdrawn.failure, true));
   }
   const versions = facts.ok ? versionsIn(facts.value.nodes, controlPlaneOf(input)) : seenVersions(seen);
-  const state: ObjectValue = {
+  const state: Barrier = {
     ...planned,
     id: input.cluster,
     complete: true,

@@ -9,19 +9,20 @@ import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
 import { oldProviderIdsText, withOldProviderId } from "../../cluster/lifecycle/rollout/provider-ids.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { isObject } from "../shared/decode.js";
-import { capital } from "../shared/messages.js";
+import { isObject, isUnknown, known } from "../../terraform/framework/value.js";
+import { capital, invalidValue } from "../shared/messages.js";
 import { clusterClient } from "../shared/session.js";
+import type { WithIntegration } from "./integration.js";
 
 /** Unknown values pass. */
-export function integrationProblems(given: ObjectValue): readonly Diagnostic[] {
-  const invalid = (field: string, detail: string): Diagnostic =>
-    error("invalid-value", `Invalid value for ${field}`, `cloud_integration.${field} ${detail}.`, ["cloud_integration", field]);
+export function integrationProblems({ cloud_integration }: WithIntegration): readonly Diagnostic[] {
+  const given = known(cloud_integration);
+  if (given === null) return [];
+  const invalid = (field: string, problem: string): Diagnostic => invalidValue(["cloud_integration", field], problem);
   const { cloud } = given;
   if (typeof cloud === "string" && !Object.hasOwn(cloudNames, cloud))
     return [invalid("cloud", `is ${JSON.stringify(cloud)}. Allowed: ${Object.keys(cloudNames).join(", ")}`)];
-  const needs = (field: string, key: string, from: string): readonly Diagnostic[] => {
+  const needs = (field: "settings" | "credentials", key: string, from: string): readonly Diagnostic[] => {
     const map = given[field];
     const isGiven = isUnknown(map) || (isObject(map) && (map[key] ?? "") !== "");
     return isGiven ? [] : [invalid(field, `has no ${key}, which the local cloud needs. Set it to the ${from} of honest_local_api`)];

@@ -2,19 +2,17 @@
 import { describeTarget, migrationOf } from "../../cluster/lifecycle/rollout/migration-lease.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Private } from "../../terraform/framework/resource.js";
-import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { isObject, text } from "../shared/decode.js";
-import { isRestoreAhead } from "./versions.js";
+import { hasUnknown } from "../../terraform/framework/value.js";
+import { isRestoreAhead, placeOf } from "./control-plane.js";
+import type { Barrier } from "./schema.js";
 
-const fieldsOf = ({ control_plane: given }: ObjectValue): ObjectValue => (isObject(given) ? given : {});
-
-export const isMigrating = (barrier: ObjectValue): boolean => text(fieldsOf(barrier).from) !== null;
+export const isMigrating = (barrier: Barrier): boolean => placeOf(barrier).from !== null;
 
 /** The private state in which Read keeps the rollout lease's holder for the plan. */
 export const seenMigration = (holder: unknown): Private => (typeof holder === "string" && migrationOf(holder) ? { migration: holder } : {});
 
-export function migrationRefusals(prior: ObjectValue | null, proposed: ObjectValue, seen: Private): readonly Diagnostic[] {
-  if (prior === null || hasUnknown(proposed.control_plane ?? null)) return [];
+export function migrationRefusals(prior: Barrier | null, proposed: Barrier, seen: Private): readonly Diagnostic[] {
+  if (prior === null || hasUnknown(proposed.control_plane)) return [];
   const refuse = (code: string, summary: string, detail: string) => [error(code, summary, `${detail} Nothing was changed.`)];
   const restores = isRestoreAhead(prior, proposed);
   if (isMigrating(proposed) && (restores || (typeof proposed.version === "string" && proposed.version !== prior.version)))
@@ -27,8 +25,8 @@ export function migrationRefusals(prior: ObjectValue | null, proposed: ObjectVal
     );
   const lease = migrationOf(seen.migration);
   if (lease === null || restores) return [];
-  const { shard, from, from_shard } = fieldsOf(proposed);
-  const staysAt = lease.shard === text(shard);
+  const { shard, from, from_shard } = placeOf(proposed);
+  const staysAt = lease.shard === shard;
   const keeps = staysAt || (lease.shard === null ? from === "dedicated" : lease.shard === from_shard);
   if (lease.finished ? keeps : keeps && isMigrating(proposed)) return [];
   return refuse(

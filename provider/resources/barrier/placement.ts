@@ -3,15 +3,15 @@
 import { workerName } from "../../../constructs/blueprint/names.js";
 import { countsPerZone, type ZoneCounts } from "../../../constructs/blueprint/spread.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
-import type { ObjectValue, Value } from "../../terraform/framework/value.js";
-import { isObject, texts } from "../shared/decode.js";
+import { isObject } from "../../terraform/framework/value.js";
+import type { Barrier } from "./schema.js";
+import { decodeBarrier } from "./schema.js";
 
-export function movedWorkerRefusals(prior: ObjectValue | null, proposed: ObjectValue): readonly Diagnostic[] {
+export function movedWorkerRefusals(prior: Barrier | null, proposed: Barrier): readonly Diagnostic[] {
   if (prior === null || !isObject(proposed.worker_zones) || !isObject(proposed.workers)) return [];
-  const cluster = String(prior.cluster);
-  return Object.entries(proposed.worker_zones).flatMap(([group, listed]) => {
-    const zones = texts(listed);
-    const countsIn = (workers: Value | undefined): ZoneCounts =>
+  const { cluster } = decodeBarrier(prior);
+  return Object.entries(decodeBarrier(proposed).worker_zones).flatMap(([group, zones]) => {
+    const countsIn = (workers: Barrier["workers"]): ZoneCounts =>
       Object.fromEntries(zones.map((zone) => [zone, countOf(workers, (ordinal) => workerName(cluster, group, zone, ordinal))]));
     const before = countsIn(prior.workers);
     const after = countsIn(proposed.workers);
@@ -35,7 +35,7 @@ export function movedWorkerRefusals(prior: ObjectValue | null, proposed: ObjectV
 }
 
 /** The ordinals in a zone have no gaps. */
-function countOf(workers: Value | undefined, nameOf: (ordinal: number) => string): number {
+function countOf(workers: Barrier["workers"], nameOf: (ordinal: number) => string): number {
   let count = 0;
   while (isObject(workers) && Object.hasOwn(workers, nameOf(count))) count += 1;
   return count;

@@ -7,12 +7,11 @@
 import { UserError } from "../../base/user-error.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { Context, PlanRequest, PlanResponse, Private } from "../../terraform/framework/resource.js";
-import { type ObjectValue, unknown } from "../../terraform/framework/value.js";
+import { known, unknown } from "../../terraform/framework/value.js";
 import { managementOf, seenShards, tenantsRefusal } from "../shard/tenants.js";
-import { text } from "../shared/decode.js";
 import { clusterRunState } from "../shared/session.js";
 import { upgradeOffer } from "./channel.js";
-import { otherPlaceRefusal } from "./control-plane.js";
+import { isRestoreAhead, otherPlaceRefusal } from "./control-plane.js";
 import { coreKubernetes, coreOf, keptKubeRouter } from "./core.js";
 import { otherCasRefusal } from "./identity.js";
 import { keepUserError, partError, protectedError, repeatedRestoreError, secondBootstrapError } from "./messages.js";
@@ -20,13 +19,14 @@ import { migrationRefusals } from "./migration.js";
 import { planParts } from "./parts/evaluate.js";
 import { systemParts } from "./parts/registry.js";
 import { movedWorkerRefusals } from "./placement.js";
-import { barrierInput } from "./schema.js";
-import { isRestoreAhead, refusedVersions, seenVersions } from "./versions.js";
+import type { Barrier } from "./schema.js";
+import { barrierInput, decodeBarrier } from "./schema.js";
+import { refusedVersions, seenVersions } from "./versions.js";
 
 interface Change {
   /** null for a create. */
-  readonly prior: ObjectValue | null;
-  readonly proposed: ObjectValue;
+  readonly prior: Barrier | null;
+  readonly proposed: Barrier;
   /** What the last refresh saw. */
   readonly seen: Private;
   readonly context: Context;
@@ -39,21 +39,24 @@ const refusals: readonly ((change: Change) => readonly Diagnostic[])[] = [
   refuseRepeatedRestore,
 ];
 
-export async function planBarrier({ prior, config, proposed, private: seen }: PlanRequest, context: Context): Promise<PlanResponse> {
-  if (proposed === null) return planDestroy(prior, seen, context);
+export async function planBarrier(
+  { prior, config, proposed, private: seen }: PlanRequest<Barrier>,
+  context: Context,
+): Promise<PlanResponse<Barrier>> {
+  if (proposed === null || config === null) return planDestroy(prior, seen, context);
   const change = { prior, proposed, seen, context };
-  const refused = (diagnostics: readonly Diagnostic[]): PlanResponse => ({ planned: prior ?? proposed, diagnostics });
+  const refused = (diagnostics: readonly Diagnostic[]): PlanResponse<Barrier> => ({ planned: prior ?? proposed, diagnostics });
 
   for (const refusal of refusals) {
     const diagnostics = refusal(change);
     if (diagnostics.length > 0) return refused(diagnostics);
   }
 
-  const parts = await planParts(systemParts, { prior, config: config ?? {}, proposed }, context).catch(keepUserError);
+  const parts = await planParts(systemParts, { prior, config, proposed }, context).catch(keepUserError);
   if (parts instanceof UserError) return refused([partError(parts)]);
   if (parts.diagnostics.some(({ severity }) => severity === "error")) return refused(parts.diagnostics);
 
-  const kubeRouter = config?.kube_router_version ?? keptKubeRouter(prior, text(proposed.version)) ?? unknown;
+  const kubeRouter = config.kube_router_version ?? keptKubeRouter(prior, known(proposed.version)) ?? unknown;
   const planned = await planCore(change, { ...proposed, ...parts.values, kube_router_version: kubeRouter });
   if (planned instanceof UserError) return refused([partError(planned)]);
 
@@ -65,10 +68,10 @@ export async function planBarrier({ prior, config, proposed, private: seen }: Pl
 }
 
 /** Refuses at plan time, because the addons would be deleted before this resource could. `how` tells the delete that it is a destroy. */
-async function planDestroy(prior: ObjectValue | null, seen: Private, context: Context): Promise<PlanResponse> {
+async function planDestroy(prior: Barrier | null, seen: Private, context: Context): Promise<PlanResponse<Barrier>> {
   const destroy = { planned: null, private: { ...seen, how: "leave" } };
   if (prior === null) return { ...destroy, diagnostics: [] };
-  if (prior.deletion_protection !== false) return { ...destroy, diagnostics: [protectedError(String(prior.cluster))] };
+  if (prior.deletion_protection !== false) return { ...destroy, diagnostics: [protectedError(decodeBarrier(prior).cluster)] };
   return { ...destroy, diagnostics: await tenantsRefusal(managementOf(prior, seen), "plan", context) };
 }
 
@@ -99,12 +102,12 @@ function refuseRepeatedRestore({ prior, proposed, context }: Change): readonly D
   if (prior?.complete !== true || isRestoreAhead(prior, proposed)) return [];
   const { cluster, access } = barrierInput(prior);
   const names = clusterRunState(context, access).wouldRestoreAgain;
-  return names.length > 0 ? [repeatedRestoreError(cluster, Number(prior.restore_number), names)] : [];
+  return names.length > 0 ? [repeatedRestoreError(cluster, decodeBarrier(prior).restore_number, names)] : [];
 }
 
 /** Adds the computed attributes to `wanted`. The digests are unknown while an input is. */
-async function planCore({ prior, seen, context }: Change, wanted: ObjectValue): Promise<ObjectValue | UserError> {
-  const kubernetes = text(wanted.version);
+async function planCore({ prior, seen, context }: Change, wanted: Barrier): Promise<Barrier | UserError> {
+  const kubernetes = known(wanted.version);
   const running = Object.values(seenVersions(seen).running);
   const core = kubernetes === null ? undefined : await coreOf(wanted, coreKubernetes(kubernetes, running), context).catch(keepUserError);
   if (core instanceof UserError) return core;
@@ -113,7 +116,7 @@ async function planCore({ prior, seen, context }: Change, wanted: ObjectValue): 
     id: wanted.cluster ?? unknown,
     complete: true,
     cluster_uid: prior?.cluster_uid ?? unknown,
-    api_endpoint: (wanted.access as ObjectValue | null)?.endpoint ?? unknown,
+    api_endpoint: known(wanted.access)?.endpoint ?? unknown,
     core_version: core?.version ?? unknown,
     agent_sha256: core?.agentSha256 ?? unknown,
   };

@@ -1,56 +1,40 @@
 // honest_barrier: installs the core components, waits until the cluster is ready, and tears it down on destroy.
 
-import { cniNames } from "../../../constructs/spec/pod-networks.js";
 import { isSupported } from "../../../constructs/spec/version.js";
-import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
+import { defineResource } from "../../terraform/framework/define.js";
 import type { DeleteRequest, ReadRequest, Resource, StateResponse } from "../../terraform/framework/resource.js";
+import { known } from "../../terraform/framework/value.js";
 import { managementOf, seenShards, tenantsRefusal } from "../shard/tenants.js";
-import { badTimeouts, text } from "../shared/decode.js";
-import { badTimeout, unreachableWarning } from "../shared/messages.js";
+import { unreachableWarning } from "../shared/messages.js";
 import { clusterClient, clusterFacts, clusterRunState } from "../shared/session.js";
 import { backupProblems } from "./backup.js";
 import { certificatePolicy, certificateProblems, certificateWarnings } from "./certificates.js";
-import { channelNames } from "./channel.js";
 import { clockWarnings } from "./clock-skew.js";
 import { tearDown } from "./destroy.js";
 import { healthWarnings } from "./health.js";
 import { controlPlaneOf, install } from "./install.js";
+import { integrationOf } from "./integration.js";
 import { oldProviderIdWarnings } from "./integration-checks.js";
 import { protectedError, unknownVersion } from "./messages.js";
 import { seenMigration } from "./migration.js";
-import { integrationOf } from "./parts/cloud-integration.js";
 import { systemParts } from "./parts/registry.js";
 import { planBarrier } from "./plan.js";
+import type { Barrier } from "./schema.js";
 import { barrierInput, barrierSchema } from "./schema.js";
 import { snapshotWarnings } from "./snapshots.js";
 import { versionsIn } from "./versions.js";
 
-export const honestBarrier: Resource = {
+export const honestBarrier: Resource = defineResource({
   name: "honest_barrier",
   schema: barrierSchema,
 
   async validate({ config }) {
-    const oneOf = (name: string, allowed: readonly string[]): readonly Diagnostic[] => {
-      const got = text(config[name]);
-      return got === null || allowed.includes(got)
-        ? []
-        : [
-            error("invalid-value", `Invalid value for ${name}`, `${name} is ${JSON.stringify(got)}. Allowed: ${allowed.join(", ")}.`, [
-              name,
-            ]),
-          ];
-    };
-    const version = text(config.version);
+    const version = known(config.version);
     return [
       ...(version === null || isSupported(version) ? [] : [unknownVersion(version)]),
-      ...oneOf("cni", cniNames),
-      ...oneOf("pod_traffic", ["routed", "tunnelled"]),
-      ...oneOf("release_channel", channelNames),
-      ...oneOf("on_destroy_volumes", ["keep", "delete"]),
       ...certificateProblems(config),
       ...backupProblems(config),
       ...systemParts.flatMap((part) => part.validate?.(config) ?? []),
-      ...badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
     ];
   },
 
@@ -58,7 +42,7 @@ export const honestBarrier: Resource = {
   create: (request, context) => install(request, context, "create"),
   update: (request, context) => install(request, context, "update"),
 
-  async read({ state, private: seen }: ReadRequest, context): Promise<StateResponse> {
+  async read({ state, private: seen }: ReadRequest<Barrier>, context): Promise<StateResponse<Barrier>> {
     const input = barrierInput(state);
     // The cluster was ready once, so all resources in this process must treat an unreachable API as an outage, not as bootstrap.
     const run = clusterRunState(context, input.access);
@@ -91,7 +75,7 @@ export const honestBarrier: Resource = {
     };
   },
 
-  async delete({ prior, private: seen }: DeleteRequest, context): Promise<StateResponse> {
+  async delete({ prior, private: seen }: DeleteRequest<Barrier>, context): Promise<StateResponse<Barrier>> {
     // The resource is replaced, tainted or moved. The cluster stays, and the next Create finds it ready.
     if (seen.how !== "leave") return { state: null };
     const input = barrierInput(prior);
@@ -101,4 +85,4 @@ export const honestBarrier: Resource = {
   },
 
   importRefused: "Apply the configuration instead: honest_barrier detects a cluster that is already ready and changes nothing in it.",
-};
+});

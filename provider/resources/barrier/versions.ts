@@ -3,9 +3,11 @@ import type { NodeFacts } from "../../cluster/lifecycle/rollout/facts.js";
 import { clusterVersionProblem, oldestOf, workerVersionProblem } from "../../cluster/lifecycle/rollout/versions.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { Private } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { isObject, text, textMap } from "../shared/decode.js";
+import { known } from "../../terraform/framework/value.js";
 import { versionRefused } from "../shared/messages.js";
+import { isRestoreAhead } from "./control-plane.js";
+import type { Barrier } from "./schema.js";
+import { decodeBarrier } from "./schema.js";
 
 export interface SeenVersions {
   /** The version of each control plane node that has reported one. */
@@ -15,8 +17,8 @@ export interface SeenVersions {
 }
 
 export const seenVersions = (data: Private): SeenVersions => ({
-  running: textMap(data.running as ObjectValue | undefined),
-  kubelets: textMap(data.kubelets as ObjectValue | undefined),
+  running: (data as Partial<SeenVersions>).running ?? {},
+  kubelets: (data as Partial<SeenVersions>).kubelets ?? {},
 });
 
 export function versionsIn(nodes: Readonly<Record<string, NodeFacts>>, members: readonly string[]): SeenVersions {
@@ -32,17 +34,12 @@ export function versionsIn(nodes: Readonly<Record<string, NodeFacts>>, members: 
   };
 }
 
-/** Whether the configuration requests a restore that has not completed yet. */
-export const isRestoreAhead = (prior: ObjectValue, proposed: ObjectValue): boolean =>
-  Number(proposed.restore_number ?? 0) > Number(prior.restore_number ?? 0);
-
 /** Version changes that the skew policy forbids. Reported at plan time, before anything changes. */
-export function refusedVersions(prior: ObjectValue | null, proposed: ObjectValue, seen: SeenVersions): readonly Diagnostic[] {
-  const cluster = text(proposed.cluster) ?? "";
-  const version = text(proposed.version);
+export function refusedVersions(prior: Barrier | null, proposed: Barrier, seen: SeenVersions): readonly Diagnostic[] {
+  const { cluster, workers: configured } = decodeBarrier(proposed);
+  const version = known(proposed.version);
   if (version === null) return [];
-  const workers = Object.entries(isObject(proposed.workers) ? proposed.workers : {}).flatMap(([name, worker]) => {
-    const of = isObject(worker) ? text(worker.version) : null;
+  const workers = Object.entries(configured).flatMap(([name, { version: of }]) => {
     const path = ["workers", name, "version"];
     const problem = of === null ? null : workerVersionProblem(version, of, path);
     return problem ? [versionRefused(cluster, problem, path)] : [];

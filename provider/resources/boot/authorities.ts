@@ -6,12 +6,12 @@ import type { UpdateDecision } from "../../cluster/lifecycle/rollout/order.js";
 import { canonicalRevision } from "../../cluster/lifecycle/rollout/verbatim-revision.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Private } from "../../terraform/framework/resource.js";
-import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { isObject } from "../shared/decode.js";
-import { specOf } from "./render.js";
+import { hasUnknown, isObject } from "../../terraform/framework/value.js";
+import type { Boot } from "./schema.js";
+import { decodeBoot, recordedLate, specOf } from "./schema.js";
 
-const desiredGeneration = (proposed: ObjectValue): number => specOf(proposed).authorities ?? 0;
-const recordedGeneration = (prior: ObjectValue): number => generationIn(isObject(prior.late_seen) ? prior.late_seen.pki : undefined);
+const desiredGeneration = (proposed: Boot): number => specOf(proposed).authorities ?? 0;
+const recordedGeneration = (prior: Boot): number => generationIn(recordedLate(prior).pki);
 
 /**
  * The rules under which a replacement risks nothing, so a fix to the spec does not wait for the rotation. That matters most for
@@ -23,7 +23,7 @@ const riskFreeRules = [0, 5, 8];
  * A document contains the CAs that an earlier apply recorded. An update waits until those are the CAs that the revision asks
  * for. Otherwise the machine would be created with the old CAs and be outdated at once.
  */
-export function deferForRotation(decision: UpdateDecision, prior: ObjectValue, proposed: ObjectValue): UpdateDecision {
+export function deferForRotation(decision: UpdateDecision, prior: Boot, proposed: Boot): UpdateDecision {
   if (decision.action !== "take" || recordedGeneration(prior) >= desiredGeneration(proposed)) return decision;
   const unrotated = { ...specOf(proposed), authorities: recordedGeneration(prior) };
   const correction = revisionOf(unrotated) !== canonicalRevision(prior.release, unrotated);
@@ -32,22 +32,22 @@ export function deferForRotation(decision: UpdateDecision, prior: ObjectValue, p
 }
 
 /** The state that the machine will have when it is updated. A forecast runs before this apply has recorded the CAs. */
-export function stateAtUpdate(prior: ObjectValue, { late }: ObjectValue, held: Private): ObjectValue {
-  if (held.foreseen !== true || !isObject(late) || hasUnknown(late.pki ?? null)) return prior;
-  return { ...prior, late_seen: { ...(isObject(prior.late_seen) ? prior.late_seen : {}), pki: late.pki ?? null } };
+export function stateAtUpdate(prior: Boot, { late }: Boot, held: Private): Boot {
+  if (held.foreseen !== true || !isObject(late) || hasUnknown(late.pki)) return prior;
+  return { ...prior, late_seen: { ...recordedLate(prior), pki: late.pki } };
 }
 
 /** null unless updates wait for the new CAs to be recorded. The text is the same for every machine of the cluster. */
-export function documentsWait(prior: ObjectValue, proposed: ObjectValue): Wait | null {
+export function documentsWait(prior: Boot, proposed: Boot): Wait | null {
   if (recordedGeneration(prior) >= desiredGeneration(proposed)) return null;
   const text = `no machine can be updated now: boot documents get the CAs of rotation ${desiredGeneration(proposed)} only after every node uses them and an apply has recorded that`;
   return { cause: "boot-documents-pending", text };
 }
 
 /** Refuses to retire the old CAs while this machine's boot document depends on them: the machine could not rejoin. */
-export function olderThanRetired(prior: ObjectValue, proposed: ObjectValue): Diagnostic | null {
-  const retired = Number(proposed.retired ?? 0);
-  const carries = Number(prior.authorities ?? 0);
+export function olderThanRetired(prior: Boot, proposed: Boot): Diagnostic | null {
+  const retired = decodeBoot(proposed).retired;
+  const carries = decodeBoot(prior).authorities ?? 0;
   if (carries >= retired) return null;
   const { cluster, name } = specOf(proposed);
   return error(

@@ -1,9 +1,11 @@
-// How many workers of a node group may be replaced at a time: the larger of max_surge and max_unavailable.
-import type { ObjectValue } from "../../terraform/framework/value.js";
+import type { Boot } from "./schema.js";
+import { decodeBoot } from "./schema.js";
 
 /** Not used for control plane nodes, which are replaced one at a time. */
-export const batchSizeOf = ({ max_surge, max_unavailable }: ObjectValue): number =>
-  Math.max(Number(max_unavailable ?? 1), Number(max_surge ?? 1), 1);
+export function batchSizeOf(value: Boot): number {
+  const { max_surge, max_unavailable } = decodeBoot(value);
+  return Math.max(max_unavailable, max_surge, 1);
+}
 
 /** Whether a worker is deleted before its replacement is created, so that the group never exceeds its desired size. */
-export const deletesFirst = ({ max_surge }: ObjectValue): boolean => Number(max_surge ?? 1) === 0;
+export const deletesFirst = (value: Boot): boolean => decodeBoot(value).max_surge === 0;

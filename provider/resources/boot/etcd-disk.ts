@@ -7,22 +7,22 @@ import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
 import { canonicalRevision } from "../../cluster/lifecycle/rollout/verbatim-revision.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, Private } from "../../terraform/framework/resource.js";
-import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
-import { isObject, text } from "../shared/decode.js";
+import { isObject, isUnknown, known } from "../../terraform/framework/value.js";
 import { isDiskGone } from "../shared/gone.js";
 import { isLost } from "../shared/overrides.js";
-import { specOf } from "./render.js";
+import type { Boot, Late } from "./schema.js";
+import { recordedLate, specOf } from "./schema.js";
 
-export const diskIn = (late: Value): Value => (isObject(late) ? (late.etcd_disk ?? null) : isUnknown(late) ? unknown : null);
+export const diskIn = (late: Boot["late"]): Late["etcd_disk"] => (isObject(late) ? late.etcd_disk : late);
 
 /** The disk that the boot document names. States from before the `etcd_disk` output have it in `late_seen`. */
-export const namedDisk = (prior: ObjectValue): string | null => text(prior.etcd_disk) ?? text(diskIn(prior.late_seen ?? null));
+export const namedDisk = (prior: Boot): string | null => known(prior.etcd_disk) ?? known(recordedLate(prior).etcd_disk);
 
 /**
  * The private state that Read stores if the cloud reports the named disk as deleted, or the operator declared the node lost.
  * It is stored because Terraform plans twice and only the first plan follows a refresh.
  */
-export function lostDisk(state: ObjectValue, context: Context): Private {
+export function lostDisk(state: Boot, context: Context): Private {
   const named = namedDisk(state);
   return named !== null && (isDiskGone(context, named) || isLost(specOf(state).name)) ? { lost_disk: named } : {};
 }
@@ -31,14 +31,14 @@ export function lostDisk(state: ObjectValue, context: Context): Private {
  * Whether the machine would fail to find the disk that its document names. Only `wanted` can differ between Terraform's two plan
  * calls. If it turns out to be the disk that is already named, the values that the first call left unknown do not change.
  */
-export function isDiskLost(prior: ObjectValue, proposed: ObjectValue, facts: Facts | null, held: Private): boolean {
+export function isDiskLost(prior: Boot, proposed: Boot, facts: Facts | null, held: Private): boolean {
   const named = namedDisk(prior);
-  const wanted = diskIn(proposed.late ?? null);
+  const wanted = diskIn(proposed.late);
   if (named === null || wanted === null || wanted === named) return false;
   if (held.lost_disk === named) return true;
   // The cluster was never read, so the member's health is unknown.
   if (facts === null) return false;
-  const recorded = text(diskIn(prior.late_seen ?? null));
+  const recorded = known(recordedLate(prior).etcd_disk);
   return hasNoVote(specOf(prior).name, facts) || (recorded !== null && recorded !== named && !isRunningMember(specOf(prior).name, facts));
 }
 
@@ -54,18 +54,18 @@ const isRunningMember = (name: string, { reachable, etcd }: Facts): boolean =>
   reachable && etcd[name] !== undefined && !["dead", "absent"].includes(etcd[name]);
 
 /** The inputs of the new document: those that an earlier apply recorded, with the new disk. */
-export const withDisk = (prior: ObjectValue, proposed: ObjectValue): ObjectValue => ({
-  ...(isObject(prior.late_seen) ? prior.late_seen : {}),
-  etcd_disk: diskIn(proposed.late ?? null),
+export const withDisk = (prior: Boot, proposed: Boot): Late => ({
+  ...recordedLate(prior),
+  etcd_disk: diskIn(proposed.late),
 });
 
 /** Whether the current spec still yields the machine's own revision. If so, a pending revision stays pending. */
-export function isRevisionKept(prior: ObjectValue, proposed: ObjectValue): boolean {
+export function isRevisionKept(prior: Boot, proposed: Boot): boolean {
   const spec = { ...specOf(proposed), authorities: generationIn(withDisk(prior, proposed).pki) };
   return revisionOf(spec) === canonicalRevision(prior.release, spec);
 }
 
-export function diskLostWarning(proposed: ObjectValue): Diagnostic {
+export function diskLostWarning(proposed: Boot): Diagnostic {
   const { cluster, name } = specOf(proposed);
   return warning(
     "etcd-disk-lost",
@@ -75,8 +75,8 @@ export function diskLostWarning(proposed: ObjectValue): Diagnostic {
 }
 
 /** Warns about a plan that may replace the disk of a healthy member, which is not handled as a loss. */
-export function diskHeldWarning(prior: ObjectValue, proposed: ObjectValue): readonly Diagnostic[] {
-  if (namedDisk(prior) === null || !isUnknown(diskIn(proposed.late ?? null))) return [];
+export function diskHeldWarning(prior: Boot, proposed: Boot): readonly Diagnostic[] {
+  if (namedDisk(prior) === null || !isUnknown(diskIn(proposed.late))) return [];
   const { cluster, name } = specOf(proposed);
   return [
     warning(

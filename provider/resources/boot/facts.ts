@@ -10,17 +10,18 @@ import { largestListedPool, type PoolSummary, summarizePool } from "../../cluste
 import { type NotReady, notReadyOf, repairOrder } from "../../cluster/lifecycle/rollout/repair.js";
 import { isCompact } from "../../cluster/lifecycle/rollout/roster.js";
 import { withCanonicalRevisions } from "../../cluster/lifecycle/rollout/verbatim-revision.js";
-import { formatOpening, type Window, windowState } from "../../cluster/lifecycle/rollout/window.js";
+import { formatOpening, windowState } from "../../cluster/lifecycle/rollout/window.js";
 import { equalValues } from "../../terraform/framework/equal.js";
 import type { Context, Private, StateResponse } from "../../terraform/framework/resource.js";
-import type { ObjectValue, Value } from "../../terraform/framework/value.js";
+import type { Value } from "../../terraform/framework/value.js";
 import { accessFrom } from "../shared/access.js";
-import { isObject, text, textMap, texts } from "../shared/decode.js";
 import { unreachableWarning } from "../shared/messages.js";
 import { clusterClient, clusterFacts } from "../shared/session.js";
+import { windowOf } from "../shared/window.js";
 import { batchSizeOf } from "./batch-size.js";
-import { specOf } from "./render.js";
 import { rosterOf } from "./roster.js";
+import type { Boot } from "./schema.js";
+import { decodeBoot, specOf } from "./schema.js";
 
 export type StoredFacts = Facts & {
   /** The window for which `windowOpen` was evaluated. A plan cannot evaluate another, because it must not depend on the time. */
@@ -32,10 +33,10 @@ export type StoredFacts = Facts & {
 };
 
 /** The facts from the last refresh, as far as they apply to the proposed configuration. */
-export function storedFacts(held: Private, proposed: ObjectValue): StoredFacts | null {
+export function storedFacts(held: Private, proposed: Boot): StoredFacts | null {
   const facts = held.facts as StoredFacts | undefined;
   if (facts === undefined) return null;
-  const window = proposed.window ?? null;
+  const window = proposed.window;
   if (window === null) return { ...facts, windowOpen: true };
   if (equalValues(window, facts.window ?? null)) return facts;
   const { windowOpens: _, ...others } = facts;
@@ -52,17 +53,6 @@ const neverRead: Facts = {
   etcd: {},
   nodes: {},
 };
-
-export function windowOf(value: ObjectValue): Window | null {
-  const given = value.window;
-  if (!isObject(given)) return null;
-  return {
-    days: texts(given.days),
-    hour: Number(given.hour),
-    durationHours: Number(given.duration_hours),
-    timezone: text(given.timezone) ?? "UTC",
-  };
-}
 
 /** Reports meant for operators, and values that move with the clock. The rollout order uses none of them. */
 const displayOnly = ["certificates", "trust", "snapshots", "health", "notReadySec"] as const satisfies readonly (keyof NodeFacts)[];
@@ -85,12 +75,12 @@ interface PoolFacts {
 
 const poolFacts = perObject((_: Facts) => new WeakMap<Roster, PoolFacts>());
 
-function poolFactsOf(facts: Facts, state: ObjectValue): PoolFacts {
+function poolFactsOf(facts: Facts, state: Boot): PoolFacts {
   const spec = specOf(state);
   const revisions = rosterOf(state);
   const known = poolFacts(facts).get(revisions);
   if (known) return known;
-  const roster = textMap(state.roster);
+  const { roster } = decodeBoot(state);
   const machines = Object.keys(revisions);
   const isWorker = spec.role === "worker";
   const nodes =
@@ -104,10 +94,10 @@ function poolFactsOf(facts: Facts, state: ObjectValue): PoolFacts {
 }
 
 /** Keeps the control plane nodes and this pool's nodes, so that a large cluster is not copied into every machine's state. */
-function relevant(read: Facts, state: ObjectValue): StoredFacts {
+function relevant(read: Facts, state: Boot): StoredFacts {
   const facts = withCanonicalRevisions(read, specOf(state), () => Object.keys(rosterOf(state)));
   const { listed, summary, notReady, repairQueue } = poolFactsOf(facts, state);
-  const names = [...new Set([...texts(state.members), ...Object.keys(facts.etcd), ...listed])].sort();
+  const names = [...new Set([...decodeBoot(state).members, ...Object.keys(facts.etcd), ...listed])].sort();
   const nodes = names.flatMap((name) => (facts.nodes[name] ? [[name, withoutDisplayOnly(facts.nodes[name])] as const] : []));
   const lease = facts.lease && { holder: facts.lease.holder, drained: facts.lease.drained, ageSec: 0 };
   // In a large pool, only the machines at the head of the queue can be repaired next, so only they need the list.
@@ -123,12 +113,12 @@ function relevant(read: Facts, state: ObjectValue): StoredFacts {
 }
 
 /** Read of honest_boot. If the cluster is unreachable, the previous facts are kept and marked as unreachable. */
-export async function readFactsInto(state: ObjectValue, held: Private, context: Context): Promise<StateResponse> {
+export async function readFactsInto(state: Boot, held: Private, context: Context): Promise<StateResponse<Boot>> {
   const seen = await clusterFacts(context, accessFrom(state));
   const wanted = windowOf(state);
   const { open, opens } = windowState(wanted, clusterClient(context, accessFrom(state)).now());
   const opening = wanted && opens ? { windowOpens: formatOpening(wanted, opens) } : {};
-  const window = { window: state.window ?? null, windowOpen: open, ...opening };
+  const window = { window: state.window, windowOpen: open, ...opening };
   if (seen.ok) return { state, private: { facts: { ...relevant(seen.value, state), ...window } } };
   const why = describeFailure(seen.failure);
   const known: StoredFacts = (held.facts as StoredFacts | undefined) ?? neverRead;

@@ -1,26 +1,28 @@
 // If an input that decides the revision is unknown until apply, "no changes" is the only plan that Terraform's second plan call
 // can repeat. Terraform lets a value stay unchanged only if neither the prior nor the configured value is null.
+
+import { namesOf } from "../../terraform/framework/decode.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { PlanResponse } from "../../terraform/framework/resource.js";
-import type { Attribute } from "../../terraform/framework/schema.js";
+import type { Attribute, Attributes } from "../../terraform/framework/schema.js";
 import { isComputed } from "../../terraform/framework/types.js";
-import { hasUnknown, isUnknown, type ObjectValue, type Value } from "../../terraform/framework/value.js";
-import { isObject } from "../shared/decode.js";
-import { bootSchema } from "./schema.js";
+import { hasUnknown, isObject, isUnknown, type ObjectValue, type Value } from "../../terraform/framework/value.js";
+import type { Boot } from "./schema.js";
+import { bootAttributes, bootSchema } from "./schema.js";
 
 /** The inputs that decide whether and how user-data changes. `late` is only recorded, and `access` is only used to read. */
-const deciding = Object.keys(bootSchema.attributes).filter((name) => {
-  const attribute = bootSchema.attributes[name];
-  const input = attribute?.required || attribute?.optional || attribute?.default !== undefined;
-  return input && !["late", "access"].includes(name);
+const deciding = namesOf(bootAttributes).filter((name) => {
+  const attribute: Attribute = bootAttributes[name];
+  const input = attribute.required || attribute.optional || attribute.default !== undefined;
+  return input && name !== "late" && name !== "access";
 });
 
 type Path = readonly string[];
 const formatPath = (path: Path): string => path.join(".");
 
 /** The deciding inputs that are unknown until apply. */
-export function unknownInputs(config: ObjectValue): readonly Path[] {
-  return deciding.flatMap((name) => unknownBelow(config[name] ?? null, [name]));
+export function unknownInputs(config: Boot): readonly Path[] {
+  return deciding.flatMap((name) => unknownBelow(config[name], [name]));
 }
 
 function unknownBelow(value: Value, path: Path): readonly Path[] {
@@ -29,11 +31,11 @@ function unknownBelow(value: Value, path: Path): readonly Path[] {
 }
 
 /** The attributes that cannot keep their prior value, because they were added or removed. */
-export function addedOrRemoved(prior: ObjectValue, config: ObjectValue): readonly Path[] {
+export function addedOrRemoved(prior: Boot, config: Boot): readonly Path[] {
   return differing(bootSchema.attributes, prior, config, []);
 }
 
-function differing(attributes: Readonly<Record<string, Attribute>>, prior: ObjectValue, config: ObjectValue, at: Path): readonly Path[] {
+function differing(attributes: Attributes, prior: ObjectValue, config: ObjectValue, at: Path): readonly Path[] {
   return Object.entries(attributes).flatMap(([name, attribute]) => {
     const before = prior[name] ?? null;
     const given = config[name] ?? null;
@@ -46,7 +48,7 @@ function differing(attributes: Readonly<Record<string, Attribute>>, prior: Objec
 }
 
 /** Returns a plan without changes, or an error that explains why there is none. */
-export function planNoOp(prior: ObjectValue, config: ObjectValue, unknownPaths: readonly Path[], machine: string): PlanResponse {
+export function planNoOp(prior: Boot, config: Boot, unknownPaths: readonly Path[], machine: string): PlanResponse<Boot> {
   const late = [...new Set(unknownPaths.map(formatPath))].join(", ");
   const moved = addedOrRemoved(prior, config);
   const detail = `${late} of ${machine} depends on a resource that this plan changes`;

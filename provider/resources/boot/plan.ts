@@ -8,11 +8,11 @@ import { decideUpdate, type UpdateInput, type WaitCause } from "../../cluster/li
 import { withSummarizedNodes } from "../../cluster/lifecycle/rollout/pool-summary.js";
 import { canonicalRevision } from "../../cluster/lifecycle/rollout/verbatim-revision.js";
 import { controlPlaneVersionProblem, runningVersions } from "../../cluster/lifecycle/rollout/versions.js";
+import { pick } from "../../terraform/framework/decode.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import { equalValues } from "../../terraform/framework/equal.js";
 import type { PlanRequest, PlanResponse, Private } from "../../terraform/framework/resource.js";
-import { hasUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
-import { isObject, text, texts } from "../shared/decode.js";
+import { hasUnknown, isObject, isUnknown, known, unknown } from "../../terraform/framework/value.js";
 import { versionRefused } from "../shared/messages.js";
 import { isLost } from "../shared/overrides.js";
 import { deferForRotation, documentsWait, olderThanRetired, stateAtUpdate } from "./authorities.js";
@@ -22,10 +22,12 @@ import { type StoredFacts, storedFacts } from "./facts.js";
 import { foreignKeyProblems, keyringProblems, keysWait, skippedStepProblems, urgentProblems, withForeseenKeys } from "./keyring.js";
 import { newDocument, newOutputs } from "./new-document.js";
 import { planNoOp, unknownInputs } from "./no-op.js";
-import { describePool, inputProblems, specOf, versionProblem } from "./render.js";
+import { describePool, inputProblems, versionProblem } from "./render.js";
 import { planRepair, repairWarning } from "./repair.js";
 import { isRestoring, restoreProblems, restoreWarning } from "./restore.js";
 import { plannedRoster, rosterOf } from "./roster.js";
+import type { Boot, Late } from "./schema.js";
+import { decodeBoot, recordedLate, specOf } from "./schema.js";
 import { withStoredTexts } from "./stored-texts.js";
 
 /** The outputs that change only together with the boot document. */
@@ -44,12 +46,12 @@ const outputs = [
   "root_disk_gib",
 ] as const;
 
-const nothingPending: ObjectValue = { pending: null, pending_count: 0 };
+const nothingPending: Partial<Boot> = { pending: null, pending_count: 0 };
 
 /** An existing machine whose inputs are known. */
 interface Machine {
-  readonly prior: ObjectValue;
-  readonly proposed: ObjectValue;
+  readonly prior: Boot;
+  readonly proposed: Boot;
   readonly held: Private;
   /** The cluster at the last refresh. */
   readonly facts: StoredFacts | null;
@@ -61,7 +63,7 @@ interface Machine {
 interface Turn {
   readonly action: ReturnType<typeof decideUpdate>["action"];
   /** The state as it will be when a new document is rendered. */
-  readonly atUpdate: ObjectValue;
+  readonly atUpdate: Boot;
   /** Set if it waits for a step of a key rotation. */
   readonly forKeys: Wait | null;
 }
@@ -76,10 +78,10 @@ type NewDocument = ReturnType<typeof newDocument>;
  * 5. An update to a version that the cluster cannot run is refused.
  * 6. A machine that is taken, or has lost its disk, gets a new document. Any other keeps its outputs.
  */
-export function planBoot({ prior, config, proposed: given, private: held }: PlanRequest, now: number): PlanResponse {
+export function planBoot({ prior, config, proposed: given, private: held }: PlanRequest<Boot>, now: number): PlanResponse<Boot> {
   if (given === null) return { planned: null };
   if (prior === null) return planCreate(given);
-  const refused = (diagnostics: readonly Diagnostic[]): PlanResponse => ({ planned: prior, diagnostics });
+  const refused = (diagnostics: readonly Diagnostic[]): PlanResponse<Boot> => ({ planned: prior, diagnostics });
 
   const proposed = withStoredTexts(prior, given);
   const outdated = olderThanRetired(prior, proposed);
@@ -124,17 +126,22 @@ function decideTurn({ prior, proposed, held, input, diskLost }: Machine): Turn {
 }
 
 function renderIfDue({ prior, proposed, facts, diskLost }: Machine, { action, atUpdate }: Turn): NewDocument | null {
-  return diskLost || action === "take" ? newDocument(prior, proposed, lateOf(atUpdate, proposed, diskLost), facts) : null;
+  return diskLost || action === "take" ? newDocument(prior, proposed, documentInputs(atUpdate, proposed, diskLost), facts) : null;
 }
 
 function planTurn(
   { prior, proposed, facts, input, diskLost }: Machine,
   { action, forKeys }: Turn,
   document: NewDocument | null,
-): PlanResponse {
-  const before = Object.fromEntries(outputs.map((name) => [name, prior[name] ?? null]));
-  const kept = { ...proposed, ...before, etcd_disk: namedDisk(prior), ...nothingPending, late_seen: recorded(proposed.late ?? null) };
-  const settled = { ...kept, roster: plannedRoster(prior, proposed), ...document?.values };
+): PlanResponse<Boot> {
+  const kept: Boot = {
+    ...proposed,
+    ...pick(prior, outputs),
+    etcd_disk: namedDisk(prior),
+    ...nothingPending,
+    late_seen: recorded(proposed.late),
+  };
+  const settled: Boot = { ...kept, roster: plannedRoster(prior, proposed), ...document?.values };
   // A restore uses the late inputs immediately.
   const warnings = diskLost ? [diskLostWarning(proposed)] : input.restoring ? [] : lateWarnings(prior, proposed);
   switch (action) {
@@ -146,7 +153,7 @@ function planTurn(
       };
     }
     case "wait": {
-      const pending = { pending: `release ${input.wanted} waits for its turn`, pending_count: 1 };
+      const pending: Partial<Boot> = { pending: `release ${input.wanted} waits for its turn`, pending_count: 1 };
       // Report oversized user-data now, not when the machine is finally updated.
       const wait = documentsWait(prior, proposed) ?? forKeys ?? poolWait(input);
       const diagnostics = [...inputProblems(proposed), ...pendingWarning(proposed, wait), ...warnings];
@@ -156,7 +163,7 @@ function planTurn(
       const repair = planRepair(prior, proposed, facts);
       const repairing = repair === null ? [] : [repairWarning(proposed)];
       // Equal revisions have equal versions, so this fills in `version` for states from before that output.
-      const planned = { ...settled, version: specOf(proposed).version, ...repair, born: keptBorn(prior, proposed) };
+      const planned: Boot = { ...settled, version: specOf(proposed).version, ...repair, born: keptBorn(prior, proposed) };
       return { planned, diagnostics: [...(document?.diagnostics ?? []), ...repairing, ...warnings] };
     }
     case "no-op":
@@ -170,13 +177,12 @@ function planTurn(
  * The inputs of a new document. A restore replaces all control plane nodes at once, possibly after losing every disk, so it uses
  * the current inputs and not the recorded ones. After the loss of a single disk, only the disk is current.
  */
-function lateOf(prior: ObjectValue, proposed: ObjectValue, lost: boolean): ObjectValue {
+function documentInputs(prior: Boot, proposed: Boot, lost: boolean): Late {
   if (lost) return withDisk(prior, proposed);
-  const seen = isRestoring(prior, proposed) && isObject(proposed.late) ? proposed.late : prior.late_seen;
-  return isObject(seen) ? seen : {};
+  return isRestoring(prior, proposed) && isObject(proposed.late) ? proposed.late : recordedLate(prior);
 }
 
-function updateInput(prior: ObjectValue, proposed: ObjectValue, stored: StoredFacts | null): UpdateInput {
+function updateInput(prior: Boot, proposed: Boot, stored: StoredFacts | null): UpdateInput {
   const spec = specOf(proposed);
   const facts = stored?.pool ? withSummarizedNodes(stored, stored.pool, spec) : stored;
   return {
@@ -184,12 +190,12 @@ function updateInput(prior: ObjectValue, proposed: ObjectValue, stored: StoredFa
     role: spec.role,
     pool: spec.pool,
     version: spec.version,
-    current: canonicalRevision(text(prior.release), spec),
+    current: canonicalRevision(known(prior.release), spec),
     wanted: revisionOf(spec),
     unknownInput: false,
     restoring: isRestoring(prior, proposed),
     facts: facts && { ...facts, born: facts.born || proposed.born === true || prior.born === true },
-    members: texts(proposed.members),
+    members: decodeBoot(proposed).members,
     roster: rosterOf(proposed),
     lost: isLost(spec.name),
     inOneApply: proposed.roll === "in_one_apply",
@@ -198,7 +204,7 @@ function updateInput(prior: ObjectValue, proposed: ObjectValue, stored: StoredFa
 }
 
 /** A cluster that was never ready has no version yet. For any other, the machines report the running version. */
-function refusedVersion(proposed: ObjectValue, { role, facts, members, restoring }: UpdateInput): Diagnostic | null {
+function refusedVersion(proposed: Boot, { role, facts, members, restoring }: UpdateInput): Diagnostic | null {
   // In a restore, the snapshot's version counts, and the machine refuses a snapshot newer than itself.
   if (role !== "control-plane" || facts === null || !facts.complete || restoring) return null;
   const { cluster, version } = specOf(proposed);
@@ -207,22 +213,21 @@ function refusedVersion(proposed: ObjectValue, { role, facts, members, restoring
   return problem && versionRefused(cluster, problem, ["spec", "version"]);
 }
 
-function planCreate(proposed: ObjectValue): PlanResponse {
-  if (hasUnknown(proposed.spec ?? null)) return { planned: { ...proposed, ...nothingPending, repairs: null } };
-  const pki = isObject(proposed.late) ? (proposed.late.pki ?? null) : unknown;
+function planCreate(proposed: Boot): PlanResponse<Boot> {
+  if (hasUnknown(proposed.spec)) return { planned: { ...proposed, ...nothingPending, repairs: null } };
+  const pki = isObject(proposed.late) ? proposed.late.pki : unknown;
   // A machine added during a rotation gets the CAs that documents currently contain, and the new ones later.
   const authorities = hasUnknown(pki) ? (specOf(proposed).authorities ?? 0) : generationIn(pki);
-  const made = { ...newOutputs(proposed, authorities), etcd_disk: diskIn(proposed.late ?? null), repairs: null };
+  const made: Partial<Boot> = { ...newOutputs(proposed, authorities), etcd_disk: diskIn(proposed.late), repairs: null };
   return { planned: { ...proposed, ...nothingPending, ...made }, diagnostics: inputProblems(proposed) };
 }
 
 /** A change of `born` alone does not affect a running machine, so the prior value is kept and the plan is empty. */
-const keptBorn = (prior: ObjectValue, proposed: ObjectValue): Value =>
-  (proposed.born ?? null) === null ? null : (prior.born ?? proposed.born ?? null);
+const keptBorn = (prior: Boot, proposed: Boot): Boot["born"] => (proposed.born === null ? null : (prior.born ?? proposed.born));
 
 /** Copied attribute by attribute, so that one unknown address does not hide that nothing else changes. */
-function recorded(late: Value): Value {
-  return isObject(late) ? { ...late } : hasUnknown(late) ? unknown : late;
+function recorded(late: Boot["late"]): Boot["late_seen"] {
+  return isObject(late) ? { ...late } : isUnknown(late) ? unknown : late;
 }
 
 /** `converge` and the managed resources branch on these codes. Every other cause is "rollout-waiting". */
@@ -233,18 +238,17 @@ const waitCodes: Partial<Record<WaitCause, string>> = {
 };
 
 /** Every machine returns the same summary and, within a pool, the same detail, so Terraform folds the warnings into one. */
-function pendingWarning(value: ObjectValue, wait: Wait | null): readonly Diagnostic[] {
+function pendingWarning(value: Boot, wait: Wait | null): readonly Diagnostic[] {
   if (wait === null) return [];
   return [warning(waitCodes[wait.cause] ?? "rollout-waiting", "Rolling update is pending", `${describePool(value)}: ${wait.text}.`)];
 }
 
 /** The member list is used only for bootstrap and keys have their own rotation. The rest of `late` arrives with the next revision. */
-function lateWarnings(prior: ObjectValue, proposed: ObjectValue): readonly Diagnostic[] {
-  const seen = isObject(prior.late_seen) ? prior.late_seen : {};
-  const late = isObject(proposed.late) ? proposed.late : {};
-  const changed = ["endpoint_address", "address", "etcd_disk", "pki"].filter((name) => {
-    const value = late[name] ?? null;
-    return !hasUnknown(value) && !equalValues(value, seen[name] ?? null);
+function lateWarnings(prior: Boot, proposed: Boot): readonly Diagnostic[] {
+  const seen = recordedLate(prior);
+  const changed = (["endpoint_address", "address", "etcd_disk", "pki"] as const).filter((name) => {
+    const value = known(proposed.late)?.[name] ?? null;
+    return !hasUnknown(value) && !equalValues(value, seen[name]);
   });
   if (changed.length === 0) return diskHeldWarning(prior, proposed);
   return [

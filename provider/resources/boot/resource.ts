@@ -3,20 +3,21 @@
 // private state.
 
 import { generationIn } from "../../cluster/lifecycle/boot/document.js";
+import { defineResource } from "../../terraform/framework/define.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
-import type { ApplyRequest, Context, PlanRequest, PlanResponse, Resource } from "../../terraform/framework/resource.js";
-import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
+import type { ApplyRequest, PlanRequest, PlanResponse, Resource } from "../../terraform/framework/resource.js";
+import { isUnknown } from "../../terraform/framework/value.js";
 import { accessFrom, isWholeAccess } from "../shared/access.js";
-import type { ClusterRunState } from "../shared/run-state.js";
 import { clusterRunState } from "../shared/session.js";
 import { diskIn, lostDisk, withDisk } from "./etcd-disk.js";
 import { readFactsInto, storedFacts } from "./facts.js";
 import { keyringProblems } from "./keyring.js";
 import { hasBootstrapped, newDocument } from "./new-document.js";
 import { planBoot } from "./plan.js";
-import { budgetProblem, render, sourceOf, specOf, stageOutput } from "./render.js";
+import { budgetProblem, render, sourceOf, stageOutput } from "./render.js";
 import { isRestoredAgain, isRestoring } from "./restore.js";
-import { bootSchema } from "./schema.js";
+import type { Boot } from "./schema.js";
+import { bootSchema, lateOf, specOf } from "./schema.js";
 import { bundleProblem, validateBoot } from "./validate.js";
 
 const caGenerationChanged = (name: string): Diagnostic =>
@@ -28,7 +29,7 @@ const caGenerationChanged = (name: string): Diagnostic =>
   );
 
 /** An existing machine gets a document that permits bootstrap again. honest_barrier checks in this plan whether that is safe. */
-function mayBootstrapAgain({ prior, proposed, private: held }: PlanRequest, { planned }: PlanResponse): boolean {
+function mayBootstrapAgain({ prior, proposed, private: held }: PlanRequest<Boot>, { planned }: PlanResponse<Boot>): boolean {
   if (prior === null || proposed === null || planned === null || !isWholeAccess(prior.access)) return false;
   const same = !isUnknown(planned.user_data) && planned.user_data === prior.user_data;
   return (
@@ -39,14 +40,12 @@ function mayBootstrapAgain({ prior, proposed, private: held }: PlanRequest, { pl
   );
 }
 
-function mayRestoreAgain({ prior, proposed, private: held }: PlanRequest, { planned }: PlanResponse): boolean {
+function mayRestoreAgain({ prior, proposed, private: held }: PlanRequest<Boot>, { planned }: PlanResponse<Boot>): boolean {
   if (prior === null || proposed === null || planned === null || !isWholeAccess(prior.access)) return false;
   return isRestoredAgain(prior, proposed, planned, storedFacts(held, proposed));
 }
 
-const runOf = (prior: ObjectValue | null, context: Context): ClusterRunState => clusterRunState(context, accessFrom(prior ?? {}));
-
-export const honestBoot: Resource = {
+export const honestBoot: Resource = defineResource({
   name: "honest_boot",
   schema: bootSchema,
   importRefused:
@@ -56,20 +55,22 @@ export const honestBoot: Resource = {
 
   async plan(request, context) {
     const response = planBoot(request, context.clock.now());
-    if (mayBootstrapAgain(request, response)) runOf(request.prior, context).reportPossibleBootstrap(specOf(request.prior ?? {}).name);
-    if (mayRestoreAgain(request, response)) runOf(request.prior, context).reportRepeatedRestore(specOf(request.prior ?? {}).name);
+    const { prior } = request;
+    if (prior && mayBootstrapAgain(request, response))
+      clusterRunState(context, accessFrom(prior)).reportPossibleBootstrap(specOf(prior).name);
+    if (prior && mayRestoreAgain(request, response)) clusterRunState(context, accessFrom(prior)).reportRepeatedRestore(specOf(prior).name);
     return response;
   },
 
-  async create({ planned }: ApplyRequest) {
-    const late = planned.late as ObjectValue;
+  async create({ planned }: ApplyRequest<Boot>) {
+    const late = lateOf(planned);
     const notBundle = [...bundleProblem(planned), ...keyringProblems(planned)];
     if (notBundle.length > 0) return { state: null, diagnostics: notBundle };
     if (generationIn(late.pki) !== planned.authorities) return { state: null, diagnostics: [caGenerationChanged(specOf(planned).name)] };
     const data = render(planned, late, planned.born === true, sourceOf(planned));
     const problem = budgetProblem(planned, data);
     if (problem.length > 0) return { state: null, diagnostics: problem };
-    const made = { user_data: data.text, user_data_bytes: data.bytes, boot_stage: stageOutput(planned) };
+    const made: Partial<Boot> = { user_data: data.text, user_data_bytes: data.bytes, boot_stage: stageOutput(planned) };
     return { state: { ...planned, ...made, etcd_disk: diskIn(late), late_seen: { ...late } } };
   },
 
@@ -83,12 +84,12 @@ export const honestBoot: Resource = {
   },
 
   async update({ prior, planned, config, private: held }) {
-    const late = planned.late as ObjectValue;
-    const state = { ...planned, late_seen: { ...late } };
+    const late = lateOf(planned);
+    const state: Boot = { ...planned, late_seen: { ...late } };
     if (prior === null || !isUnknown(planned.user_data)) return { state };
     // A restore uses all current inputs. Otherwise only the disk was unknown at plan time.
     const from = isRestoring(prior, planned) ? late : withDisk(prior, planned);
-    const { values } = newDocument(prior, { ...planned, born: config.born ?? null }, from, storedFacts(held, planned));
+    const { values } = newDocument(prior, { ...planned, born: config.born }, from, storedFacts(held, planned));
     return {
       state: {
         ...state,
@@ -103,4 +104,4 @@ export const honestBoot: Resource = {
   async delete() {
     return { state: null };
   },
-};
+});

@@ -4,80 +4,36 @@ import type { RestoreSource } from "../../cluster/lifecycle/boot/document.js";
 import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
 import { list } from "../../cluster/lifecycle/rollout/name-list.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
-import type { Attribute } from "../../terraform/framework/schema.js";
-import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { isObject, text, texts } from "../shared/decode.js";
+import { hasUnknown, isObject } from "../../terraform/framework/value.js";
 import { namedDisk } from "./etcd-disk.js";
-import { sourceOf, specOf } from "./render.js";
+import { sourceOf } from "./render.js";
+import { longestDays } from "./restore-schema.js";
+import type { Boot } from "./schema.js";
+import { decodeBoot, specOf } from "./schema.js";
 
 const dayMs = 86_400_000;
-/** The longest validity of an S3 presigned URL. A document that stayed valid for longer could discard weeks of writes. */
-const longestDays = 7;
-const roll = "A change replaces the machine.";
-
-export const restoreSpec: Attribute = {
-  optional: true,
-  change: "roll",
-  description:
-    "Control plane only. Increasing the number restores the cluster from a snapshot and replaces all control plane nodes at once. Keep this attribute afterwards; the number must never decrease.",
-  nested: {
-    mode: "single",
-    attributes: {
-      number: { type: "number", required: true, change: "roll", description: `Sequence number of the restore, starting at 1. ${roll}` },
-      sha256: {
-        type: "string",
-        required: true,
-        change: "roll",
-        description: `SHA-256 of the snapshot file as downloaded, in hex. ${roll}`,
-      },
-    },
-  },
-};
-
-export const restoreSource: Attribute = {
-  optional: true,
-  sensitive: true,
-  description:
-    "Where control plane nodes download the snapshot of `spec.restore`. Not part of the machine revision; remove it after the restore.",
-  nested: {
-    mode: "single",
-    attributes: {
-      url: { type: "string", required: true, description: "HTTP or HTTPS URL of the snapshot. It may be presigned." },
-      passphrase: {
-        type: "string",
-        optional: true,
-        description: "Passphrase of an encrypted snapshot. Omit it if the snapshot is not encrypted.",
-      },
-      not_after: {
-        type: "string",
-        required: true,
-        description: `Deadline after which no machine restores the snapshot, in RFC 3339 and UTC, such as "2026-12-01T18:00:00Z". At most ${longestDays} days in the future.`,
-      },
-    },
-  },
-};
 
 /** The restore number that the machine was created with. */
-const createdWith = (prior: ObjectValue | null): number => Number(prior?.etcd_number ?? 0);
+const createdWith = (prior: Boot | null): number => (prior && decodeBoot(prior).etcd_number) ?? 0;
 
 /** The spec has a restore that the existing machine was not created for. */
-export const isRestoring = (prior: ObjectValue | null, proposed: ObjectValue): boolean => etcdNumber(specOf(proposed)) > createdWith(prior);
+export const isRestoring = (prior: Boot | null, proposed: Boot): boolean => etcdNumber(specOf(proposed)) > createdWith(prior);
 
 /** null before the first restore, so that clusters that never had one have nothing new in their state. */
-export const etcdNumberOf = (value: ObjectValue): number | null => etcdNumber(specOf(value)) || null;
+export const etcdNumberOf = (value: Boot): number | null => etcdNumber(specOf(value)) || null;
 
 /** The restore source for the boot document; null once the cluster has reported that restore number. */
-export const sourceFor = (value: ObjectValue, facts: Facts | null): RestoreSource | null =>
+export const sourceFor = (value: Boot, facts: Facts | null): RestoreSource | null =>
   (facts?.number ?? 0) >= etcdNumber(specOf(value)) ? null : sourceOf(value);
 
 /**
  * With an empty disk, the machine would restore the same snapshot as its predecessor. That is required during a restore, but
  * afterwards it would discard all later writes without notice. honest_barrier decides in this plan which case applies.
  */
-export const isRestoredAgain = (prior: ObjectValue, proposed: ObjectValue, planned: ObjectValue, facts: Facts | null): boolean =>
+export const isRestoredAgain = (prior: Boot, proposed: Boot, planned: Boot, facts: Facts | null): boolean =>
   !isRestoring(prior, proposed) && sourceFor(proposed, facts) !== null && planned.etcd_disk !== namedDisk(prior);
 
-export function restoreProblems(prior: ObjectValue, proposed: ObjectValue, facts: Facts | null, now: number): readonly Diagnostic[] {
+export function restoreProblems(prior: Boot, proposed: Boot, facts: Facts | null, now: number): readonly Diagnostic[] {
   const { cluster, name } = specOf(proposed);
   const wanted = etcdNumber(specOf(proposed));
   const made = createdWith(prior);
@@ -90,25 +46,24 @@ export function restoreProblems(prior: ObjectValue, proposed: ObjectValue, facts
       ["spec", "restore"],
     );
   if (wanted === made) return [];
-  const source = isObject(proposed.restore_source) ? proposed.restore_source : null;
+  const { members, restore_source: source } = decodeBoot(proposed);
   if (source === null)
     return refuse(
       "restore.number was increased, but restore.url and restore.not_after are missing. Run honest-paas snapshot restore to get them",
       ["restore_source"],
     );
-  const until = Date.parse(text(source.not_after) ?? "");
+  const until = Date.parse(source.not_after);
   if (!(until > now))
-    return refuse(`restore.not_after ${text(source.not_after)} is in the past. Set a later deadline`, ["restore_source", "not_after"]);
+    return refuse(`restore.not_after ${source.not_after} is in the past. Set a later deadline`, ["restore_source", "not_after"]);
   if (until > now + longestDays * dayMs)
-    return refuse(`restore.not_after ${text(source.not_after)} is more than ${longestDays} days in the future. Set an earlier deadline`, [
+    return refuse(`restore.not_after ${source.not_after} is more than ${longestDays} days in the future. Set an earlier deadline`, [
       "restore_source",
       "not_after",
     ]);
   // If `late` is unknown as a whole, so are the keys.
   const { late = null } = proposed;
-  if (hasUnknown(isObject(late) ? (late.pki ?? null) : late))
+  if (hasUnknown(isObject(late) ? late.pki : late))
     return refuse("the CAs also change in this apply. Restore the snapshot and rotate the CAs in separate applies", ["late", "pki"]);
-  const members = texts(proposed.members);
   const unconfigured = Object.keys(facts?.etcd ?? {}).filter((member) => members.length > 0 && !members.includes(member));
   if (unconfigured.length > 0)
     return refuse(
@@ -119,10 +74,10 @@ export function restoreProblems(prior: ObjectValue, proposed: ObjectValue, facts
 }
 
 /** Every control plane node returns the same text, so Terraform folds the warnings into one. */
-export function restoreWarning(proposed: ObjectValue, facts: Facts | null): Diagnostic {
+export function restoreWarning(proposed: Boot, facts: Facts | null): Diagnostic {
   const { cluster, restore } = specOf(proposed);
-  const members = texts(proposed.members);
-  const url = isObject(proposed.restore_source) ? (text(proposed.restore_source.url) ?? "") : "";
+  const { members, restore_source: source } = decodeBoot(proposed);
+  const url = source?.url ?? "";
   // Ignore the query string: its timestamp is the signing time, not the snapshot's.
   const stamp = /(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z/.exec(url.replace(/\?[^#]*/, ""));
   const taken = stamp ? ` from ${stamp[1]}-${stamp[2]}-${stamp[3]} ${stamp[4]}:${stamp[5]}:${stamp[6]} UTC` : "";

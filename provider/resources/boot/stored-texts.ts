@@ -1,19 +1,20 @@
 // Another spelling of a certificate or script is no change, so the plan keeps the stored one. Terraform allows that for any attribute.
 // The stored spelling is also the only record of what a verbatim revision stands for (cluster/lifecycle/rollout/verbatim-revision.ts).
-import { canonicalJson, type MachineSpec } from "../../../constructs/blueprint/machine-spec.js";
+import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
 import { withCanonicalTexts } from "../../../constructs/blueprint/machine-texts.js";
-import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { isObject } from "../shared/decode.js";
-import { specOf } from "./render.js";
+import { pick } from "../../terraform/framework/decode.js";
+import { hasUnknown, isObject } from "../../terraform/framework/value.js";
+import type { Boot } from "./schema.js";
+import { specOf } from "./schema.js";
 
-export function withStoredTexts(prior: ObjectValue, proposed: ObjectValue): ObjectValue {
+export function withStoredTexts(prior: Boot, proposed: Boot): Boot {
   const stored = prior.spec;
   const wanted = proposed.spec;
   if (!isObject(stored) || !isObject(wanted) || hasUnknown(wanted)) return proposed;
   const before = withCanonicalTexts(specOf(prior));
   const after = withCanonicalTexts(specOf(proposed));
   if (before === specOf(prior) && after === specOf(proposed)) return proposed;
-  const fields: readonly (keyof MachineSpec)[] = ["mirror_ca", "user_data_parts"];
+  const fields = ["mirror_ca", "user_data_parts"] as const;
   const same = fields.filter((name) => canonicalJson(before[name]) === canonicalJson(after[name]));
-  return { ...proposed, spec: { ...wanted, ...Object.fromEntries(same.map((name) => [name, stored[name] ?? null])) } };
+  return { ...proposed, spec: { ...wanted, ...pick(stored, same) } };
 }

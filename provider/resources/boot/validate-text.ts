@@ -3,8 +3,9 @@
 import { type Problem, wordProblem } from "../../../constructs/spec/problem.js";
 import { flagCharacters, urlCharacters } from "../../../constructs/spec/rules/characters.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
-import type { ObjectValue, Value } from "../../terraform/framework/value.js";
-import { isObject, text, texts } from "../shared/decode.js";
+import type { Value } from "../../terraform/framework/value.js";
+import { known } from "../../terraform/framework/value.js";
+import type { Boot } from "./schema.js";
 
 const forms = {
   host: [/^[\w.:-]+$/, "letters, digits, dots, dashes and underscores"],
@@ -21,27 +22,27 @@ function check(form: keyof typeof forms, value: Value | undefined, path: readonl
   return [{ code: "text.character", path, message: "cannot be written to a node", got: value, allowed }];
 }
 
-const entriesOf = (value: Value | undefined): readonly (readonly [string, Value])[] => (isObject(value) ? Object.entries(value) : []);
+/** The attributes that a honest_machine_pool shares with honest_boot, or all. */
+export type Written = Pick<Boot, "spec" | "taints"> & Partial<Pick<Boot, "late" | "labels">>;
 
-export function textProblems(config: ObjectValue): readonly Diagnostic[] {
-  const spec = isObject(config.spec) ? config.spec : {};
-  const late = isObject(config.late) ? config.late : {};
+export function textProblems(config: Written): readonly Diagnostic[] {
+  const spec = known(config.spec);
   const flags = ["spec", "component_flags"];
   const parts = ["spec", "user_data_parts"];
   const problems = [
-    ...["name", "endpoint_name"].flatMap((name) => check("host", spec[name], ["spec", name])),
-    ...["mirror_binaries", "mirror_images"].flatMap((name) => urlCharacters(text(spec[name]), ["spec", name])),
-    ...entriesOf(spec.component_flags).flatMap(([flag, value]) => [
+    ...(["name", "endpoint_name"] as const).flatMap((name) => check("host", spec?.[name], ["spec", name])),
+    ...(["mirror_binaries", "mirror_images"] as const).flatMap((name) => urlCharacters(known(spec?.[name]), ["spec", name])),
+    ...Object.entries(known(spec?.component_flags) ?? {}).flatMap(([flag, value]) => [
       ...check("flag", flag, flags),
-      ...flagCharacters(text(value) ?? "", [...flags, flag]),
+      ...flagCharacters(known(value) ?? "", [...flags, flag]),
     ]),
-    ...entriesOf(spec.user_data_parts).flatMap(([name, part]) => [
+    ...Object.entries(known(spec?.user_data_parts) ?? {}).flatMap(([name, part]) => [
       ...check("fileName", name, parts),
-      ...check("mimeType", isObject(part) ? part.content_type : null, [...parts, name, "content_type"]),
+      ...check("mimeType", known(part)?.content_type, [...parts, name, "content_type"]),
     ]),
-    ...entriesOf(late.members).flatMap(([name]) => check("host", name, ["late", "members"])),
-    ...entriesOf(config.labels).flatMap((entry) => entry.flatMap((part) => check("label", part, ["labels"]))),
-    ...texts(config.taints).flatMap((taint) => check("taint", taint, ["taints"])),
+    ...Object.keys(known(known(config.late)?.members) ?? {}).flatMap((name) => check("host", name, ["late", "members"])),
+    ...Object.entries(known(config.labels) ?? {}).flatMap((entry) => entry.flatMap((part) => check("label", part, ["labels"]))),
+    ...(known(config.taints) ?? []).flatMap((taint) => check("taint", taint, ["taints"])),
   ];
   return problems.map((problem) => {
     const path = problem.path.slice(0, 2).map(String);

@@ -19,32 +19,33 @@ import {
 } from "../../composite/unknown-inputs.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { PlanResponse } from "../../terraform/framework/resource.js";
-import { type ObjectValue, unknown } from "../../terraform/framework/value.js";
+import { known, type ObjectValue, unknown } from "../../terraform/framework/value.js";
 import { clusterValues } from "../composite/cluster-values.js";
 import { fixedChanges } from "../composite/immutable.js";
 import { logPath } from "../composite/log-file.js";
 import { inventoryOf } from "../composite/work.js";
+import type { Cluster } from "./schema.js";
 
-export function planPartlyKnownCluster(prior: ObjectValue | null, proposed: ObjectValue): PlanResponse {
-  const refuse = (diagnostics: readonly Diagnostic[]): PlanResponse => ({ planned: prior ?? proposed, diagnostics });
+export function planPartlyKnownCluster(prior: Cluster | null, proposed: Cluster): PlanResponse<Cluster> {
+  const refuse = (diagnostics: readonly Diagnostic[]): PlanResponse<Cluster> => ({ planned: prior ?? proposed, diagnostics });
   const partly = partlyKnown(plainInputs(clusterInputs, proposed));
   const refused = refusedUnknowns(partly);
   if (refused.length > 0) return refuse(refused);
   const { spec, problems = [] } = parsePartly(partly);
   if (problems.length > 0) return refuse(problemDiagnostics(problems));
-  const name = String(proposed.name);
+  const name = known(proposed.name) ?? "";
   const risks = spec ? riskWarnings(spec) : [];
   if (prior === null) return { planned: { ...proposed, id: name, log: logPath(name) }, diagnostics: risks };
 
   const fields = partly.unknowns.map((path) => path.join("."));
   const priorInput = plainInputs(clusterInputs, prior);
   if (identityOf(priorInput) !== identityOf(partly.input))
-    return refuse([mustBeKnown(String(fields[0]), "a new name or cloud replaces the cluster", String(partly.unknowns[0]?.[0]))]);
+    return refuse([mustBeKnown(`${fields[0]}`, "a new name or cloud replaces the cluster", `${partly.unknowns[0]?.[0]}`)]);
   const before = parseStoredSpec(priorInput).spec;
   const fixed = before && spec ? certainProblems(fixedChanges(before, spec), spec) : [];
   const certain = fixed.filter((problem) => !isInUnknownObject(problem, partly));
   if (certain.length > 0) return refuse(problemDiagnostics(certain));
-  const planned = {
+  const planned: Cluster = {
     ...proposed,
     id: name,
     log: prior.log === logPath(name) ? prior.log : unknown,
@@ -68,7 +69,7 @@ function keepsAccess(before: ClusterSpec, now: ClusterSpec, { unknowns }: Partly
 }
 
 /** Providers that are configured with these attributes would otherwise lose the cluster for this plan. */
-function accessOf(prior: ObjectValue, before: ClusterSpec, input: Json): ObjectValue {
+function accessOf(prior: Cluster, before: ClusterSpec, input: Json): Partial<Cluster> {
   const inventory = inventoryOf(prior);
   const kept = (name: string): ObjectValue | undefined => {
     const object = inventory[name]?.current;

@@ -12,9 +12,10 @@ import { type Evaluated, forGroups, neededByGroups } from "../../composite/evalu
 import type { InventoryWriter } from "../../composite/instance.js";
 import type { Plan } from "../../composite/plan.js";
 import { attributeAt, type LookUp, resolve } from "../../composite/resolve.js";
-import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
+import { isUnknown, unknown } from "../../terraform/framework/value.js";
 import { version } from "../../version.js";
-import { text } from "../shared/decode.js";
+import type { PkiValues } from "../pki/schema.js";
+import type { ClusterOutputs } from "./cluster-outputs.js";
 import { handleOf } from "./handle.js";
 import { oidcIssuerOf } from "./oidc-issuer.js";
 import type { WorkPlan } from "./work.js";
@@ -39,22 +40,22 @@ export const appliedValues =
     writer.current(name)?.attributes;
 
 /** A public address is unknown until the cloud assigns it. */
-const endpointOf = ({ spec, blueprint }: Evaluated, lookUp: LookUp): Value =>
-  resolve(clusterUrl(spec, blueprint, mappingOf(spec)), (name) => lookUp(name) ?? unknown);
+const endpointOf = ({ spec, blueprint }: Evaluated, lookUp: LookUp) =>
+  resolve(clusterUrl(spec, blueprint, mappingOf(spec)), (name) => lookUp(name) ?? unknown) as ClusterOutputs["endpoint"];
 
-export const gatewayOf = (spec: ClusterSpec, lookUp: LookUp, blueprint = build(spec)): Value =>
-  resolve(gatewayArgs(spec, blueprint), (name) => lookUp(name) ?? unknown);
+export const gatewayOf = (spec: ClusterSpec, lookUp: LookUp, blueprint = build(spec)) =>
+  resolve(gatewayArgs(spec, blueprint), (name) => lookUp(name) ?? unknown) as ClusterOutputs["gateway"];
 
-export function clusterValues(evaluated: Evaluated, input: Json, lookUp: LookUp): ObjectValue {
+export function clusterValues(evaluated: Evaluated, input: Json, lookUp: LookUp): ClusterOutputs {
   const { spec, blueprint } = evaluated;
   const endpoint = endpointOf(evaluated, lookUp);
   const pki = lookUp(pkiName) ?? unknown;
-  const of = (attribute: string): Value => attributeAt(pki, attribute);
+  const of = <Name extends keyof PkiValues>(attribute: Name) => attributeAt(pki, attribute) as PkiValues[Name];
   const bundle = of("ca_bundle");
   return {
     id: spec.name,
     endpoint,
-    certificate_authority: { data: isUnknown(bundle) ? unknown : Buffer.from(text(bundle) ?? "").toString("base64") },
+    certificate_authority: { data: isUnknown(bundle) ? unknown : Buffer.from(bundle ?? "").toString("base64") },
     admin_access: {
       endpoint,
       ca_bundle: bundle,

@@ -11,8 +11,10 @@ import type { InventoryWriter } from "../../composite/instance.js";
 import { barrierType, bootType, nodeType } from "../../composite/resource-types.js";
 import { describeReasons, type WaitReason } from "../../composite/wait-reason.js";
 import type { Context } from "../../terraform/framework/resource.js";
+import { known } from "../../terraform/framework/value.js";
+import type { NodeValues } from "../node/schema.js";
+import type { AccessValue } from "../shared/access.js";
 import { accessFrom, isWholeAccess } from "../shared/access.js";
-import { text } from "../shared/decode.js";
 import { clusterClient } from "../shared/session.js";
 
 const machineEnd = "/machine";
@@ -40,7 +42,7 @@ export function eventOf(step: StepResult, members: readonly Member[], writer: In
   const { change, kind, diagnostics } = step;
   const member = members.find(({ machine, id }) => machine === change.name || `${id}/node` === change.name);
   const object = kind === "destroy" ? change.prior : writer.current(change.name);
-  const nodeName = change.type === nodeType ? text(object?.attributes.node_name) : null;
+  const nodeName = change.type === nodeType ? known((object?.attributes as NodeValues | undefined)?.node_name) : null;
   const who = nodeName ?? member?.name ?? change.name.slice(0, change.name.lastIndexOf("/"));
   // A worker's Node name is known only once its machine has an ID.
   const node = nodeName ?? (member?.role === "control-plane" ? member.name : null);
@@ -119,8 +121,8 @@ export function eventWriter(client: () => KubeClient | null, log: (message: stri
 export function apiOf(writer: InventoryWriter, context: Context): KubeClient | null {
   for (const name of writer.names()) {
     const held = writer.current(name);
-    if (held && [bootType, nodeType].includes(held.type) && isWholeAccess(held.attributes.access))
-      return clusterClient(context, accessFrom(held.attributes));
+    const access = held && [bootType, nodeType].includes(held.type) ? (held.attributes.access as AccessValue) : null;
+    if (isWholeAccess(access)) return clusterClient(context, accessFrom({ access }));
   }
   return null;
 }

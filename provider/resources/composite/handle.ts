@@ -4,34 +4,46 @@ import { canonicalJson } from "../../../constructs/blueprint/machine-spec.js";
 import type { Json } from "../../base/json.js";
 import { attributeJson } from "../../base/json-text.js";
 import { attributeAt, type LookUp } from "../../composite/resolve.js";
-import type { Attribute } from "../../terraform/framework/schema.js";
-import { hasUnknown, isUnknown, type ObjectValue, type Unknown, unknown, type Value } from "../../terraform/framework/value.js";
-import { isObject } from "../shared/decode.js";
+import type { Attribute, Attributes } from "../../terraform/framework/schema.js";
+import type { ValueOf } from "../../terraform/framework/typed.js";
+import {
+  hasUnknown,
+  isObject,
+  isUnknown,
+  known,
+  type ObjectValue,
+  type Unknown,
+  unknown,
+  type Value,
+} from "../../terraform/framework/value.js";
+import { asOutputs } from "../shared/outputs.js";
 
-const parts = (kind: "computed" | "required"): Readonly<Record<string, Attribute>> => ({
-  spec: { type: "string", [kind]: true, description: "The part of the cluster's spec that node groups need, as JSON." },
+const parts = {
+  spec: { type: "string", required: true, description: "The part of the cluster's spec that node groups need, as JSON." },
   trust: {
     type: "string",
-    [kind]: true,
+    required: true,
     sensitive: true,
     description: "Values that workers reference, as JSON: CAs with their private keys, and network IDs.",
   },
-});
+} as const satisfies Attributes;
 
-export const handleAttribute: Attribute = {
+export const handleAttribute = {
   computed: true,
   sensitive: true,
   description: "Pass this to honest_node_group.cluster. Contains private keys.",
-  nested: { mode: "single", attributes: parts("computed") },
-};
-export const clusterAttribute: Attribute = {
+  nested: { mode: "single", attributes: asOutputs(parts) },
+} as const satisfies Attribute;
+export const clusterAttribute = {
   required: true,
   sensitive: true,
   description: "The cluster that the group belongs to: honest_cluster.NAME.handle.",
-  nested: { mode: "single", attributes: parts("required") },
-};
+  nested: { mode: "single", attributes: parts },
+} as const satisfies Attribute;
 
-export function handleOf(spec: Json, needed: Readonly<Record<string, readonly string[]>>, lookUp: LookUp): ObjectValue {
+export type HandleValue = ValueOf<typeof clusterAttribute>;
+
+export function handleOf(spec: Json, needed: Readonly<Record<string, readonly string[]>>, lookUp: LookUp): HandleValue {
   const trust = Object.fromEntries(
     Object.entries(needed).map(([resource, attributes]) => {
       const value = lookUp(resource) ?? unknown;
@@ -42,8 +54,8 @@ export function handleOf(spec: Json, needed: Readonly<Record<string, readonly st
 }
 
 /** Names of the objects whose IDs the cluster passed to its node groups at the last apply. `value` is null before the first. */
-export function givenToGroups(value: ObjectValue | null): ReadonlySet<string> {
-  const { trust } = isObject(value?.handle) ? value.handle : {};
+export function givenToGroups(value: { readonly handle?: HandleValue } | null): ReadonlySet<string> {
+  const trust = known(value?.handle)?.trust;
   return new Set(typeof trust === "string" ? Object.keys(JSON.parse(trust) as object) : []);
 }
 
@@ -65,7 +77,7 @@ function objectIn(json: string): Json | null {
 }
 
 /** Returns null if the spec is unknown, or the value is not a cluster's handle. */
-export function readHandle(given: Value | undefined): Handle | null {
+export function readHandle(given: HandleValue): Handle | null {
   if (!isObject(given) || typeof given.spec !== "string") return null;
   const { trust } = given;
   const known = typeof trust === "string";
@@ -77,7 +89,7 @@ export function readHandle(given: Value | undefined): Handle | null {
 }
 
 /** Resolves a group's references from the previous handle while its cluster has pending changes. New references are unknown. */
-export function givenBefore(handle: Value | undefined, needed: Readonly<Record<string, readonly string[]>>): LookUp {
+export function givenBefore(handle: HandleValue, needed: Readonly<Record<string, readonly string[]>>): LookUp {
   const before = readHandle(handle);
   return (resource) => {
     const given = before?.known ? before.outside(resource) : unknown;

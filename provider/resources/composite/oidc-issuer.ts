@@ -4,11 +4,12 @@ import { pkiName } from "../../../constructs/iaas/honest-resources.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import { attributeAt, type LookUp } from "../../composite/resolve.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
-import { unknown, type Value } from "../../terraform/framework/value.js";
+import type { ValueOf } from "../../terraform/framework/typed.js";
+import { type Unknown, unknown } from "../../terraform/framework/value.js";
 
-const computed = (description: string): Attribute => ({ type: "string", computed: true, description });
+const computed = (description: string) => ({ type: "string", computed: true, description }) as const;
 
-export const oidcIssuerAttribute: Attribute = {
+export const oidcIssuerAttribute = {
   computed: true,
   description: "The issuer of service account tokens. Null without `workload_identity.issuer_url`.",
   nested: {
@@ -20,11 +21,11 @@ export const oidcIssuerAttribute: Attribute = {
       provider_arn: computed("The IAM OIDC provider, for the trust policies of roles. Null without `workload_identity.bucket`."),
     },
   },
-};
+} as const satisfies Attribute;
 
-export function oidcIssuerOf({ workload_identity: wanted, iaas }: ClusterSpec, lookUp: LookUp): Value {
+export function oidcIssuerOf({ workload_identity: wanted, iaas }: ClusterSpec, lookUp: LookUp): ValueOf<typeof oidcIssuerAttribute> {
   if (wanted === null || wanted.issuer_url === null) return null;
-  const of = (resource: string, attribute: string): Value => attributeAt(lookUp(resource) ?? unknown, attribute);
+  const of = (resource: string, attribute: string) => attributeAt(lookUp(resource) ?? unknown, attribute) as string | Unknown;
   return {
     url: wanted.issuer_url,
     discovery_document: of(pkiName, "openid_configuration"),

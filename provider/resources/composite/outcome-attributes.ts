@@ -1,7 +1,11 @@
-// Computed attributes that both managed resources share.
-import type { Attribute } from "../../terraform/framework/schema.js";
+// The attributes that both managed resources share.
+import type { Attribute, Attributes } from "../../terraform/framework/schema.js";
+import type { ValueOf, Values } from "../../terraform/framework/typed.js";
+import type { Unknown } from "../../terraform/framework/value.js";
+import { timeoutsAttribute } from "../shared/timeouts.js";
+import type { Cost } from "./cost.js";
 
-const blocksAttribute: Attribute = {
+const blocksAttribute = {
   computed: true,
   description:
     "Every object with its planned action, or after an apply the action taken. A plan without changes leaves the list unchanged.",
@@ -13,9 +17,9 @@ const blocksAttribute: Attribute = {
       action: { type: "string", computed: true, description: "create, update, replace, delete or no-op." },
     },
   },
-};
+} as const satisfies Attribute;
 
-export const outcomeAttributes: Readonly<Record<string, Attribute>> = {
+export const outcomeAttributes = {
   blocks: blocksAttribute,
   steps: {
     type: { list: "string" },
@@ -52,4 +56,15 @@ export const outcomeAttributes: Readonly<Record<string, Attribute>> = {
     sensitive: true,
     description: "The state of every object, as returned by its provider, in JSON. Contains private keys.",
   },
+} as const satisfies Attributes;
+
+export type Outcomes = Values<typeof outcomeAttributes>;
+
+export const managedTimeouts = timeoutsAttribute({ create: "60m", update: "360m", delete: "60m" });
+
+/** What the lifecycle needs of either resource. */
+export type Managed = Outcomes & {
+  readonly name: string | null | Unknown;
+  readonly estimated_monthly_cost: Cost;
+  readonly timeouts: ValueOf<typeof managedTimeouts>;
 };

@@ -1,37 +1,24 @@
-// Spellings of the managed resources' inputs, and the version that they resolve to.
-import { normalize } from "../../../constructs/spec/normalize.js";
 import { baseUrl } from "../../../constructs/spec/spellings.js";
-import { nodeGroupSchema } from "../../composite/attributes.js";
-import { nodeGroupType } from "../../composite/resource-types.js";
 import type { Resource } from "../../terraform/framework/resource.js";
-import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
-import { isObject, text } from "../shared/decode.js";
-import { type Respelling, respelled } from "../shared/respell.js";
-import { respelling, timeouts } from "../shared/spellings.js";
+import { isUnknown, known } from "../../terraform/framework/value.js";
+import { respelled } from "../shared/respell.js";
+import { declaredSpellings, respelling } from "../shared/spellings.js";
+import type { Managed } from "./outcome-attributes.js";
+import { managedTimeouts } from "./outcome-attributes.js";
 
-/** The cluster's spec in a node group's handle. Unlike `readHandle`, it does not parse the keys. */
-function clusterOf({ cluster }: ObjectValue): ObjectValue {
-  const spec = isObject(cluster) ? text(cluster.spec) : null;
-  try {
-    const parsed = JSON.parse(spec ?? "{}") as Value;
-    return isObject(parsed) ? normalize(parsed) : {};
-  } catch {
-    // The plan reports a handle that is not one.
-    return {};
-  }
+export interface Spelled<V> {
+  /** Rewrites the spec's fields to their canonical spellings. */
+  readonly normalize: (value: V) => V;
+  /** The Kubernetes version of a value with canonical spellings. */
+  readonly version: (value: V) => Managed["resolved_version"];
 }
 
-const withTimeouts = respelling({ timeouts });
-const ofCluster: Respelling = (value) => withTimeouts(normalize(value));
-const ofGroup: Respelling = (value) => withTimeouts(normalize(value, nodeGroupSchema, clusterOf(value).iaas ?? null));
+const withTimeouts = declaredSpellings({ timeouts: managedTimeouts });
 
 /** A mirror's URL is hashed as written, so the state keeps its spelling. */
 const comparable = respelling({ mirror: { binaries: baseUrl, images: baseUrl } });
 
-/** `value` has canonical spellings. A node group without a version has the cluster's. */
-const versionOf = (value: ObjectValue): Value => value.version ?? clusterOf(value).version ?? unknown;
-
-function withResolvedVersion(resource: Resource): Resource {
+function withResolvedVersion<V extends Managed>(resource: Resource<V>, versionOf: Spelled<V>["version"]): Resource<V> {
   return {
     ...resource,
     async plan(request, context) {
@@ -44,15 +31,15 @@ function withResolvedVersion(resource: Resource): Resource {
     async read(request, context) {
       const response = await resource.read(request, context);
       const { state } = response;
-      if (state === null || text(state.resolved_version) !== null) return response;
-      return { ...response, state: { ...state, resolved_version: text(versionOf(state)) } };
+      if (state === null || known(state.resolved_version) !== null) return response;
+      return { ...response, state: { ...state, resolved_version: known(versionOf(state)) } };
     },
   };
 }
 
-export const withSpecSpellings = (resource: Resource): Resource =>
-  respelled(withResolvedVersion(resource), {
-    canonical: resource.name === nodeGroupType ? ofGroup : ofCluster,
+export const withSpecSpellings = <V extends Managed>(resource: Resource<V>, { normalize, version }: Spelled<V>): Resource<V> =>
+  respelled(withResolvedVersion(resource, version), {
+    canonical: (value) => withTimeouts(normalize(value)),
     comparable,
     validatesAsWritten: true,
   });

@@ -3,16 +3,17 @@
 import type { InventoryWriter } from "../../composite/instance.js";
 import { nodeType } from "../../composite/resource-types.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import type { Value } from "../../terraform/framework/value.js";
+import { isObject, known } from "../../terraform/framework/value.js";
+import type { NodeValues } from "../node/schema.js";
 import { accessFrom } from "../shared/access.js";
-import { isObject } from "../shared/decode.js";
 import { clusterFacts } from "../shared/session.js";
+import type { Outcomes } from "./outcome-attributes.js";
 
 /** Versions of the nodes in the inventory. Returns `before` if the cluster is unreachable. */
-export async function versionsOf(writer: InventoryWriter, before: Value, context: Context): Promise<Value> {
+export async function versionsOf(writer: InventoryWriter, before: Outcomes["versions"], context: Context): Promise<Outcomes["versions"]> {
   const nodes = writer.names().flatMap((name) => {
     const held = writer.current(name);
-    return held?.type === nodeType ? [held.attributes] : [];
+    return held?.type === nodeType ? [held.attributes as NodeValues] : [];
   });
   const [first] = nodes;
   if (first === undefined) return {};
@@ -21,7 +22,7 @@ export async function versionsOf(writer: InventoryWriter, before: Value, context
   const seen = facts.value.nodes;
   return Object.fromEntries(
     nodes
-      .map(({ node_name }) => String(node_name))
+      .map(({ node_name }) => known(node_name) ?? "")
       .sort()
       .flatMap((name) => (seen[name]?.version ? [[name, seen[name].version] as const] : [])),
   );

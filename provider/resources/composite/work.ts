@@ -28,20 +28,26 @@ import { checkpointFolder, checkpointFolderOf } from "../../composite/state/path
 import { waitForOrphanedProvider } from "../../composite/state/run-lock.js";
 import { stepsOf } from "../../composite/steps.js";
 import { describeReasons, type WaitReason } from "../../composite/wait-reason.js";
+import { decodeValue } from "../../terraform/framework/decode.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import { isUnknown, type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
+import { isUnknown, known, type ObjectValue, unknown } from "../../terraform/framework/value.js";
 import { deferredDeletes, deferredDeletesWarning } from "./deferred-deletes.js";
 import { apiOf, eventOf, eventWriter, waitingEvents } from "./events.js";
 import { anyObjectExists } from "./foreign-checkpoint.js";
+import type { HandleValue } from "./handle.js";
 import { givenToGroups } from "./handle.js";
 import { allMissingWarning, countIfAllMissing, unverifiedAccountError } from "./missing-objects.js";
+import type { Outcomes } from "./outcome-attributes.js";
+import { outcomeAttributes } from "./outcome-attributes.js";
 import { roundContext, type VendorFactory } from "./session.js";
 import type { Desired, StoredResource } from "./target.js";
 import { untrackedAtPlan, untrackedAtRefresh } from "./untracked.js";
 import { versionsOf } from "./versions.js";
 
 export const inventoryOf = (value: ObjectValue | null): Inventory => storedInventoryOf(value).objects;
+
+type AppliedOutcome = Omit<Outcomes, "log" | "resolved_version">;
 
 export interface WorkPlan {
   /** The plan of the first round. Its diagnostics are shown to the user. */
@@ -51,11 +57,11 @@ export interface WorkPlan {
   /** The first round has changes. */
   readonly moves: boolean;
   /** `blocks`, `steps` and the attributes that are unknown until apply. */
-  readonly outcome: ObjectValue;
+  readonly outcome: Partial<Outcomes>;
   readonly diagnostics: readonly Diagnostic[];
 }
 
-const rows = (changes: Plan["changes"]): Value => blocksOf(changes).map((block) => ({ ...block }));
+const rows = (changes: Plan["changes"]): Outcomes["blocks"] => blocksOf(changes).map((block) => ({ ...block }));
 
 export async function planWork(
   wanted: Desired,
@@ -98,7 +104,7 @@ export async function planWork(
 export interface Work {
   readonly writer: InventoryWriter;
   /** Computed attributes after the reconcile loop. */
-  readonly outcome: ObjectValue;
+  readonly outcome: AppliedOutcome;
   readonly failed: boolean;
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -107,8 +113,8 @@ export interface WorkOptions {
   readonly vendorFactory: VendorFactory;
   readonly context: Context;
   /** null for a create. */
-  readonly prior: ObjectValue | null;
-  readonly planned: ObjectValue;
+  readonly prior: (Outcomes & { readonly handle?: HandleValue }) | null;
+  readonly planned: Outcomes;
   /** Identifies the resource in file names and messages: "prod", "prod-workers". */
   readonly key: string;
   readonly timeoutMs: number;
@@ -199,12 +205,12 @@ async function reconcilePhases(wanted: Desired, apply: Apply, { context, vendorF
   return { ...result, diagnostics, earlier };
 }
 
-async function outcomeOf(wanted: Desired, { writer, toStored }: Apply, applied: Applied, options: WorkOptions): Promise<ObjectValue> {
+async function outcomeOf(wanted: Desired, { writer, toStored }: Apply, applied: Applied, options: WorkOptions): Promise<AppliedOutcome> {
   const { context, prior, planned } = options;
   const { pending, did, earlier } = applied;
   return {
-    blocks: isUnknown(planned.blocks) ? doneBlocks([writer.inventory(), ...earlier], writer.names(), did) : (planned.blocks ?? null),
-    steps: isUnknown(planned.steps) ? doneSteps(wanted, writer, did) : (planned.steps ?? null),
+    blocks: isUnknown(planned.blocks) ? doneBlocks([writer.inventory(), ...earlier], writer.names(), did) : planned.blocks,
+    steps: isUnknown(planned.steps) ? doneSteps(wanted, writer, did) : planned.steps,
     pending,
     status: hasFailed(applied) ? "FAILED" : pending.length > 0 ? "PENDING" : "ACTIVE",
     versions: await versionsOf(writer, prior?.versions ?? null, roundContext({ ...context, signal: AbortSignal.timeout(10_000) })),
@@ -216,7 +222,7 @@ function diagnosticsOf({ spec }: Desired, apply: Apply, applied: Applied, { plan
   const { stored, recovered, retained } = apply;
   const failed = hasFailed(applied);
   const waits = applied.pending.length > 0;
-  const unplanned = failed || recovered || waits ? [] : differences(planned.blocks ?? null, applied.did);
+  const unplanned = failed || recovered || waits ? [] : differences(planned.blocks, applied.did);
   return [
     ...(recovered ? [recoveredWarning(spec.name, Object.keys(stored.objects).length)] : []),
     ...applied.diagnostics,
@@ -234,14 +240,14 @@ function crashResult(cause: unknown, { log }: Context): Reconciled {
   return { did: new Map(), pending: [], reasons: [], rounds: 0, diagnostics: [error("provider-bug", "Internal provider error", detail)] };
 }
 
-const doneBlocks = (inventories: readonly Inventory[], names: readonly string[], did: ReadonlyMap<string, Action>): Value =>
+const doneBlocks = (inventories: readonly Inventory[], names: readonly string[], did: ReadonlyMap<string, Action>): Outcomes["blocks"] =>
   [...new Set([...names, ...did.keys()])].sort().map((name) => ({
     name,
     type: inventories.flatMap((objects) => objects[name.replace(deposedSuffix, "")]?.current?.type ?? [])[0] ?? null,
     action: did.get(name) ?? "no-op",
   }));
 
-const doneSteps = ({ members }: Desired, writer: InventoryWriter, did: ReadonlyMap<string, Action>): Value =>
+const doneSteps = ({ members }: Desired, writer: InventoryWriter, did: ReadonlyMap<string, Action>): Outcomes["steps"] =>
   stepsOf({
     members,
     changes: [...did].map(([name, action]) => ({
@@ -259,9 +265,9 @@ const doneSteps = ({ members }: Desired, writer: InventoryWriter, did: ReadonlyM
   });
 
 /** One line for each object whose action differed from the plan. */
-function differences(blocks: Value, did: ReadonlyMap<string, Action>): readonly string[] {
-  if (!Array.isArray(blocks)) return [];
-  const listed = new Map((blocks as readonly ObjectValue[]).map(({ name, action }) => [String(name), String(action)]));
+function differences(blocks: Outcomes["blocks"], did: ReadonlyMap<string, Action>): readonly string[] {
+  if (known(blocks) === null) return [];
+  const listed = new Map(decodeValue(outcomeAttributes.blocks, blocks).map(({ name, action }) => [name ?? "", action]));
   // The barrier's inputs come from every machine. While one is unknown, as in a key rotation, its update may turn out to be empty.
   if (listed.get("barrier") === "update" && (did.get("barrier") ?? "no-op") === "no-op") listed.delete("barrier");
   return [...new Set([...listed.keys(), ...did.keys()])]
@@ -278,7 +284,7 @@ export interface RefreshResult {
 }
 
 export async function readWork(
-  state: ObjectValue,
+  state: Outcomes,
   { key, owner, spec }: StoredResource,
   context: Context,
   vendorFactory: VendorFactory,
@@ -304,7 +310,7 @@ export async function readWork(
   const gone = countIfAllMissing(stored.objects, writer);
   if (gone > 0 && stored.account === null && account.name !== null) {
     const unverified = unverifiedAccountError(key, gone, account.name);
-    return { writer: new InventoryWriter(stored.objects), inventory: String(state.inventory), diagnostics: [unverified] };
+    return { writer: new InventoryWriter(stored.objects), inventory: known(state.inventory) ?? "", diagnostics: [unverified] };
   }
   const extra = lost ? [recoveredWarning(key, Object.keys(stored.objects).length)] : [];
   // Keep the state's serial until an apply stores the recovered objects, so that the checkpoint stays valid.

@@ -12,35 +12,35 @@ import { oldestOf } from "../../cluster/lifecycle/rollout/versions.js";
 import { formatOpening, windowState } from "../../cluster/lifecycle/rollout/window.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, DeleteRequest, ReadRequest, StateResponse } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { windowOf } from "../boot/facts.js";
 import { accessFrom } from "../shared/access.js";
-import { timeoutMs } from "../shared/decode.js";
 import { capital } from "../shared/messages.js";
 import { isLost, isSnapshotSkipped, lostVariable } from "../shared/overrides.js";
 import { clusterClient, operationOptions } from "../shared/session.js";
+import { timeoutMs } from "../shared/timeouts.js";
+import { windowOf } from "../shared/window.js";
 import { controlPlaneInput, desiredRevision, lettersOf, placementOf } from "./input.js";
 import { type Observed, refreshed } from "./plan.js";
-import { controlPlaneTimeouts } from "./schema.js";
+import type { Hosted } from "./schema.js";
+import { decodeHosted } from "./schema.js";
 import { volumesLost } from "./validate.js";
 
-const managementClient = (value: ObjectValue, context: Context) => clusterClient(context, accessFrom({ access: value.management ?? null }));
+const managementClient = (value: Hosted, context: Context) => clusterClient(context, accessFrom({ access: value.management }));
 
-const operationOn = (value: ObjectValue, verb: keyof typeof controlPlaneTimeouts, context: Context): Operation => ({
-  ...operationOptions(context, timeoutMs(value, verb, controlPlaneTimeouts[verb]), { cluster: String(value.cluster) }),
+const operationOn = (value: Hosted, verb: "create" | "update" | "delete", context: Context): Operation => ({
+  ...operationOptions(context, timeoutMs(decodeHosted(value), verb), { cluster: decodeHosted(value).cluster }),
   client: managementClient(value, context),
   input: placementOf(value),
   everyMs: 500,
 });
 
-const notApplied = (value: ObjectValue, failure: Failure): Diagnostic =>
+const notApplied = (value: Hosted, failure: Failure): Diagnostic =>
   error(
     "hosted-control-plane-failed",
     `Cannot apply the control plane of cluster ${value.cluster}`,
     `${capital(describeFailure(failure))}. The next apply continues from here. Its pods are in namespace ${value.namespace} of the management cluster; the container "agent" logs what a member waits for.`,
   );
 
-const notExpanded = (prior: ObjectValue, planned: ObjectValue, failure: Failure): Diagnostic =>
+const notExpanded = (prior: Hosted, planned: Hosted, failure: Failure): Diagnostic =>
   error(
     "hosted-change-refused",
     `Cannot expand the etcd volumes of cluster ${prior.cluster} to ${planned.volume_gib} GiB`,
@@ -49,8 +49,11 @@ const notExpanded = (prior: ObjectValue, planned: ObjectValue, failure: Failure)
   );
 
 /** A failed create stores nothing: a tainted resource would be replaced, and its volumes deleted. */
-export async function applyControlPlane({ prior, planned, private: held }: ApplyRequest, context: Context): Promise<StateResponse> {
-  const refused = (diagnostic: Diagnostic): StateResponse => ({ state: prior, private: held, diagnostics: [diagnostic] });
+export async function applyControlPlane(
+  { prior, planned, private: held }: ApplyRequest<Hosted>,
+  context: Context,
+): Promise<StateResponse<Hosted>> {
+  const refused = (diagnostic: Diagnostic): StateResponse<Hosted> => ({ state: prior, private: held, diagnostics: [diagnostic] });
   const input = controlPlaneInput(planned, prior);
   const revision = await desiredRevision(planned);
   const base = operationOn(planned, prior === null ? "create" : "update", context);
@@ -58,7 +61,7 @@ export async function applyControlPlane({ prior, planned, private: held }: Apply
   const members = await retrying(operation, "reading the members", () => readMembers(base.client, input, { signal: base.signal }));
   if (!members.ok) return refused(notApplied(planned, members.failure));
   // First: a member with a full volume never becomes ready, and a size that is stored cannot be taken back.
-  if (prior !== null && input.move !== "leaves" && input.volumeGib > Number(prior.volume_gib)) {
+  if (prior !== null && input.move !== "leaves" && input.volumeGib > decodeHosted(prior).volume_gib) {
     const expanded = await expandVolumes(operation);
     if (!expanded.ok)
       return refused(
@@ -76,23 +79,29 @@ export async function applyControlPlane({ prior, planned, private: held }: Apply
   }
   const reconciled = await reconcile(operation, members.value);
   if (!reconciled.ok) return refused(notApplied(planned, reconciled.failure));
-  const outputs = { id: input.namespace, revision: revision.revision, running_version: input.version, pending: null, pending_count: 0 };
+  const outputs: Partial<Hosted> = {
+    id: input.namespace,
+    revision: revision.revision,
+    running_version: input.version,
+    pending: null,
+    pending_count: 0,
+  };
   const running = Object.fromEntries(input.letters.map((letter) => [letter, input.version]));
   return { state: { ...planned, ...outputs }, private: { ...held, running, allReady: true } satisfies Observed };
 }
 
 /** Empty unless the wanted members, and no others, run one revision. While a restart waits, so does a change of their number. */
-function commonRevision(state: ObjectValue, members: readonly MemberState[]): string {
+function commonRevision(state: Hosted, members: readonly MemberState[]): string {
   const revisions = new Set(members.flatMap(({ revision, templateRevision }) => [revision, templateRevision]));
   const isComplete = state.pending !== null || members.map(({ letter }) => letter).join() === lettersOf(state).join();
   return isComplete && revisions.size === 1 ? ([...revisions][0] ?? "") : "";
 }
 
-export async function readControlPlane({ state, private: held }: ReadRequest, context: Context): Promise<StateResponse> {
+export async function readControlPlane({ state, private: held }: ReadRequest<Hosted>, context: Context): Promise<StateResponse<Hosted>> {
   const client = managementClient(state, context);
   const place = placementOf(state);
   const call = { signal: context.signal };
-  const unread = (failure: Failure): StateResponse => {
+  const unread = (failure: Failure): StateResponse<Hosted> => {
     const detail = `${capital(describeFailure(failure))}. The members keep serving without it. The state is unchanged, and changes to the control plane fail until the host that runs Terraform can reach ${client.endpoint}.`;
     const summary = `The management cluster of ${place.cluster} could not be read`;
     return { state, private: held, diagnostics: [warning("cluster-unreadable", summary, detail)] };
@@ -113,15 +122,15 @@ export async function readControlPlane({ state, private: held }: ReadRequest, co
     ...(open || window === null ? {} : { opens: opens ? formatOpening(window, opens) : "an unknown time" }),
   };
   if (state.move === "leaves") return { state, private: { ...observed } };
-  const found = {
+  const found: Partial<Hosted> = {
     revision: settings.value ? commonRevision(state, members.value) : "",
-    running_version: oldestOf(members.value.flatMap(({ version }) => version ?? [])) ?? state.running_version ?? null,
+    running_version: oldestOf(members.value.flatMap(({ version }) => version ?? [])) ?? state.running_version,
   };
   const unwell = warning("hosted-members-unready", `Cluster ${place.cluster} has members that do not serve`, `${unready}.`);
   return { state: { ...state, ...found }, private: { ...observed }, diagnostics: unready && state.move === null ? [unwell] : [] };
 }
 
-export async function removeControlPlane({ prior }: DeleteRequest, context: Context): Promise<StateResponse> {
+export async function removeControlPlane({ prior }: DeleteRequest<Hosted>, context: Context): Promise<StateResponse<Hosted>> {
   const { shard, cluster } = placementOf(prior);
   if (isLost(shard)) return { state: null };
   const deleted = await deleteControlPlane(operationOn(prior, "delete", context));

@@ -1,10 +1,13 @@
 // honest_hosted_control_plane. Its code is loaded on first use, because most configurations have none.
+
+import { defineResource } from "../../terraform/framework/define.js";
 import type { Resource } from "../../terraform/framework/resource.js";
+import type { Hosted } from "./schema.js";
 import { controlPlaneSchema } from "./schema.js";
 
-const apply: Resource["create"] = async (request, context) => (await import("./apply.js")).applyControlPlane(request, context);
+const apply: Resource<Hosted>["create"] = async (request, context) => (await import("./apply.js")).applyControlPlane(request, context);
 
-export const honestHostedControlPlane: Resource = {
+export const honestHostedControlPlane: Resource = defineResource({
   name: "honest_hosted_control_plane",
   schema: controlPlaneSchema,
   importRefused: "Declare the resource and apply: it takes over the members and volumes that the namespace has.",
@@ -14,4 +17,4 @@ export const honestHostedControlPlane: Resource = {
   update: apply,
   read: async (request, context) => (await import("./apply.js")).readControlPlane(request, context),
   delete: async (request, context) => (await import("./apply.js")).removeControlPlane(request, context),
-};
+});

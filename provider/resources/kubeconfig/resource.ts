@@ -1,64 +1,58 @@
 // honest_kubeconfig: a kubeconfig for this run only. It is ephemeral, so the key is never in the state or the plan.
 import { yamlSafeJson } from "../../base/json-text.js";
-import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
+import { decoder } from "../../terraform/framework/decode.js";
+import { defineEphemeralResource } from "../../terraform/framework/define.js";
 import type { EphemeralResource } from "../../terraform/framework/resource.js";
+import type { Attributes } from "../../terraform/framework/schema.js";
 import { accessAttribute, accessFrom } from "../shared/access.js";
-import { text, texts } from "../shared/decode.js";
-import { withCanonicalAccess } from "../shared/spellings.js";
+import { declaredSpellings } from "../shared/spellings.js";
 
-const maxMinutes = 24 * 60;
+const attributes = {
+  cluster: { type: "string", required: true, description: "Name of the cluster, used in the name of the context." },
+  access: accessAttribute,
+  user: {
+    type: "string",
+    optional: true,
+    fallback: "honest-paas:terraform",
+    description: 'User name in the certificate. Default: "honest-paas:terraform".',
+  },
+  groups: {
+    type: { list: "string" },
+    optional: true,
+    description: 'Groups in the certificate. Default: ["kubeadm:cluster-admins"], which is bound to cluster-admin.',
+  },
+  ttl_minutes: {
+    type: "number",
+    optional: true,
+    fallback: 10,
+    range: { min: 1, max: 1440 },
+    invalid: { code: "invalid-certificate-lifetime", summary: "Invalid certificate lifetime" },
+    description: "Validity period of the certificate in minutes, 1 to 1440. Default: 10.",
+  },
+  kubeconfig: { type: "string", computed: true, sensitive: true, description: "The kubeconfig as JSON, which is also valid YAML." },
+} as const satisfies Attributes;
 
-export const honestKubeconfig: EphemeralResource = {
+const decode = decoder(attributes);
+
+export const honestKubeconfig: EphemeralResource = defineEphemeralResource({
   name: "honest_kubeconfig",
   schema: {
     version: 0,
     description:
       "A kubeconfig with a short-lived client certificate. It is issued for each Terraform run and never stored in the state or the plan.",
-    attributes: {
-      cluster: { type: "string", required: true, description: "Name of the cluster, used in the name of the context." },
-      access: accessAttribute,
-      user: { type: "string", optional: true, description: 'User name in the certificate. Default: "honest-paas:terraform".' },
-      groups: {
-        type: { list: "string" },
-        optional: true,
-        description: 'Groups in the certificate. Default: ["kubeadm:cluster-admins"], which is bound to cluster-admin.',
-      },
-      ttl_minutes: {
-        type: "number",
-        optional: true,
-        description: "Validity period of the certificate in minutes, 1 to 1440. Default: 10.",
-      },
-      kubeconfig: { type: "string", computed: true, sensitive: true, description: "The kubeconfig as JSON, which is also valid YAML." },
-    },
-  },
-
-  async validate({ config }) {
-    const minutes = config.ttl_minutes;
-    const bad = typeof minutes === "number" && (!Number.isInteger(minutes) || minutes < 1 || minutes > maxMinutes);
-    return bad
-      ? [
-          error(
-            "invalid-certificate-lifetime",
-            "Invalid certificate lifetime",
-            `ttl_minutes is ${minutes}; it must be a whole number from 1 to ${maxMinutes}.`,
-            ["ttl_minutes"],
-          ) satisfies Diagnostic,
-        ]
-      : [];
+    attributes,
   },
 
   async open({ config }) {
-    const access = accessFrom(withCanonicalAccess(config));
-    const cluster = String(config.cluster);
-    const user = text(config.user) ?? "honest-paas:terraform";
-    const groups = texts(config.groups);
+    const access = accessFrom(declaredSpellings(attributes)(config));
+    const { cluster, user, groups, ttl_minutes: minutes } = decode(config);
     const { issueClient } = await import("../../clients/pki/issue.js");
     const { cert, key } = await issueClient({
       caCert: access.client_ca_cert,
       caKey: access.client_ca_key,
       commonName: user,
       organizations: groups.length ? [...groups] : ["kubeadm:cluster-admins"],
-      minutes: typeof config.ttl_minutes === "number" ? config.ttl_minutes : 10,
+      minutes,
     });
     const kubeconfig = kubeconfigText({
       cluster,
@@ -71,7 +65,7 @@ export const honestKubeconfig: EphemeralResource = {
     });
     return { result: { ...config, kubeconfig } };
   },
-};
+});
 
 export function kubeconfigText(of: {
   readonly cluster: string;

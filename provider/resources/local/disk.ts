@@ -1,75 +1,75 @@
 // honest_local_disk: a disk that outlives its machine.
 import { claimDisk, createDisk, deleteDisk, diskLink, findDiskNamed } from "../../clouds/local/disk.js";
 import { refused } from "../../clouds/local/error.js";
+import { decoder } from "../../terraform/framework/decode.js";
+import { defineResource } from "../../terraform/framework/define.js";
 import type { Resource } from "../../terraform/framework/resource.js";
-import type { Schema } from "../../terraform/framework/schema.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { text } from "../shared/decode.js";
+import type { Attributes, Schema } from "../../terraform/framework/schema.js";
+import type { Values } from "../../terraform/framework/typed.js";
 import { diskIsGone } from "../shared/gone.js";
-import { checkNames, checkNumber } from "./checks.js";
+import { nameAttribute } from "./formats.js";
 import { change, read } from "./session.js";
 
-const schema: Schema = {
+const attributes = {
+  cluster: nameAttribute("Cluster name, set as a label on every Docker object."),
+  name: nameAttribute("Name of the disk, unique in the cluster."),
+  size_gib: {
+    type: "number",
+    required: true,
+    change: "replace",
+    range: { min: 1, max: 65_536 },
+    description: "Size in GiB. Space on the Docker host is allocated only as data is written.",
+  },
+  zone: {
+    type: "string",
+    optional: true,
+    change: "replace",
+    description: "Availability zone. Only a label, because all local machines share one host.",
+  },
+  id: { type: "string", computed: true, fallback: "", description: 'ID: "disk-" followed by ten hexadecimal digits.' },
+  device_id: {
+    type: "string",
+    computed: true,
+    fallback: "",
+    description: 'Device path in a machine: "/dev/disk/by-id/honest-" followed by the ID.',
+  },
+} as const satisfies Attributes;
+
+type DiskValues = Values<typeof attributes>;
+const decode = decoder(attributes);
+
+const schema: Schema<typeof attributes> = {
   version: 0,
   description:
     "A disk for local machines: a sparse file in a Docker volume, attached as a loop device. It outlives its machine and cannot be deleted while it is attached.",
-  attributes: {
-    cluster: {
-      type: "string",
-      required: true,
-      change: "replace",
-      description: "Cluster name, set as a label on every Docker object.",
-    },
-    name: { type: "string", required: true, change: "replace", description: "Name of the disk, unique in the cluster." },
-    size_gib: {
-      type: "number",
-      required: true,
-      change: "replace",
-      description: "Size in GiB. Space on the Docker host is allocated only as data is written.",
-    },
-    zone: {
-      type: "string",
-      optional: true,
-      change: "replace",
-      description: "Availability zone. Only a label, because all local machines share one host.",
-    },
-    id: { type: "string", computed: true, description: 'ID: "disk-" followed by ten hexadecimal digits.' },
-    device_id: { type: "string", computed: true, description: 'Device path in a machine: "/dev/disk/by-id/honest-" followed by the ID.' },
-  },
+  attributes,
 };
 
-const subject = (value: ObjectValue): string => `Disk "${text(value.name)}" of cluster "${text(value.cluster)}"`;
-const limits = (planned: ObjectValue) =>
-  ({ verb: "create", fallback: "5m", resource: planned, wantsBytes: Number(planned.size_gib) * 2 ** 30 }) as const;
-const computed = (id: string): ObjectValue => ({ id, device_id: `/dev/disk/by-id/${diskLink(id)}` });
+const subject = (value: Pick<DiskValues, "cluster" | "name">): string => `Disk "${value.name}" of cluster "${value.cluster}"`;
+const limits = (planned: DiskValues) => ({ verb: "create", timeout: "5m", wantsBytes: decode(planned).size_gib * 2 ** 30 }) as const;
+const computed = (id: string): Pick<DiskValues, "id" | "device_id"> => ({ id, device_id: `/dev/disk/by-id/${diskLink(id)}` });
 
-export const honestLocalDisk: Resource = {
+export const honestLocalDisk: Resource = defineResource({
   name: "honest_local_disk",
   schema,
 
-  validate: async ({ config }) => [...checkNames(config), ...checkNumber(config, "size_gib", 1, 65_536)],
-
   create: ({ planned }, context) =>
     change(context, subject(planned), limits(planned), null, async (engine) => {
-      const disk = await createDisk(engine, {
-        cluster: String(planned.cluster),
-        name: String(planned.name),
-        sizeGib: Number(planned.size_gib),
-        zone: text(planned.zone),
-      });
+      const { cluster, name, size_gib: sizeGib, zone } = decode(planned);
+      const disk = await createDisk(engine, { cluster, name, sizeGib, zone });
       return { state: { ...planned, ...computed(disk.id) } };
     }),
 
   read: ({ state }, context) =>
     read(context, subject(state), state, async (engine) => {
-      const disk = await claimDisk(engine, String(state.cluster), String(state.id));
-      if (disk === null) diskIsGone(context, String(state.device_id));
+      const disk = await claimDisk(engine, decode(state).cluster, decode(state).id);
+      if (disk === null) diskIsGone(context, decode(state).device_id);
       return disk && { ...state, size_gib: disk.sizeGib, zone: disk.zone, ...computed(disk.id) };
     }),
 
   delete: ({ prior }, context) =>
-    change(context, subject(prior), { verb: "delete", fallback: "5m", resource: prior }, prior, async (engine) => {
-      await deleteDisk(engine, String(prior.cluster), String(prior.id));
+    change(context, subject(prior), { verb: "delete", timeout: "5m" }, prior, async (engine) => {
+      await deleteDisk(engine, decode(prior).cluster, decode(prior).id);
       return { state: null };
     }),
 
@@ -77,7 +77,7 @@ export const honestLocalDisk: Resource = {
   async importState(id, context) {
     const [cluster = "", name = ""] = id.split("/");
     const wanted = { cluster, name };
-    return change(context, subject(wanted), { verb: "create", fallback: "5m", resource: wanted }, null, async (engine) => {
+    return change(context, subject(wanted), { verb: "create", timeout: "5m" }, null, async (engine) => {
       const disk = await findDiskNamed(engine, cluster, name);
       if (!disk)
         throw refused(
@@ -89,4 +89,4 @@ export const honestLocalDisk: Resource = {
       return { state: { cluster, name, size_gib: disk.sizeGib, zone: disk.zone, ...computed(disk.id) } };
     });
   },
-};
+});

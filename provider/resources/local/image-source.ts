@@ -14,7 +14,7 @@ import type { Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import { archivePath, type StoredImage, storeImage } from "../../clouds/local/image-store.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import { text } from "../shared/decode.js";
+import { providerSettings } from "../shared/settings.js";
 
 /** Unpacked in advance: a hosted control plane of one member is down until its pod has started on the next node. */
 const memberImages: readonly string[] = [componentImages.python, componentImages.etcd, componentImages["konnectivity-server"]];
@@ -36,7 +36,7 @@ async function archiveOf(engine: Engine, reference: string, root: string, contex
 }
 
 export async function fetchAndStore(engine: Engine, cluster: string, reference: string, context: Context): Promise<StoredImage> {
-  const root = text(context.config.cache_dir) || cacheRoot();
+  const root = providerSettings(context).cache_dir || cacheRoot();
   const archive = await archiveOf(engine, reference, root, context);
   await mkdir(join(root, "bake"), { recursive: true });
   // A tar entry states its size first, so the archive goes through a file.

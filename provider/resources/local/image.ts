@@ -4,7 +4,7 @@ import { messageOf } from "../../base/error-message.js";
 import type { Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import { text } from "../shared/decode.js";
+import { providerSettings } from "../shared/settings.js";
 
 /** Does nothing for a third-party image; if that is missing, the create reports it. */
 export async function ensureImage(engine: Engine, tag: string, context: Context): Promise<void> {
@@ -14,7 +14,7 @@ export async function ensureImage(engine: Engine, tag: string, context: Context)
     // An image from another release lacks the container images that this release pins. One without a recipe label is the user's.
     const labels = await engine.imageLabels(tag);
     if (labels && labels[recipeLabel] === undefined) return;
-    const root = text(context.config.cache_dir);
+    const root = providerSettings(context).cache_dir;
     try {
       await ensureMachineImage({
         engine,

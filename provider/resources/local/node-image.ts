@@ -9,7 +9,7 @@ import type { Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import { loadImage } from "../../clouds/local/image.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import { text } from "../shared/decode.js";
+import { providerSettings } from "../shared/settings.js";
 
 /** `tag` is not upstream's name, because the image may have been built here and must not shadow upstream's for other projects. */
 export async function loadNodeImage(engine: Engine, tag: string, context: Context): Promise<void> {
@@ -19,7 +19,7 @@ export async function loadNodeImage(engine: Engine, tag: string, context: Contex
     await (await engine.call(`/images/${reference}/tag`, { method: "POST", query: { repo, tag: version } })).bytes();
     return;
   }
-  const root = text(context.config.cache_dir) || cacheRoot();
+  const root = providerSettings(context).cache_dir || cacheRoot();
   const log = ({ note }: { readonly note?: string }): void => (note ? context.log("info", note) : undefined);
   const images = await mirrorExtraImages([reference], { source: "auto", root, log, signal: context.signal }).catch((cause: unknown) => {
     throw new EngineError(context.signal.aborted ? "stopped" : "refused", {

@@ -1,16 +1,16 @@
 // Shares one Docker client per provider process and converts its errors to diagnostics. An unreachable Docker Engine is an error in an
 // apply and a warning in a read. It never means that an object was deleted.
 
+import { toMilliseconds } from "../../../constructs/spec/duration.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import { createEngine, defaultHost, type Engine } from "../../clouds/local/engine.js";
 import { EngineError } from "../../clouds/local/error.js";
 import { explainNoSpace, isNoSpace } from "../../clouds/local/free-space.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, StateResponse } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { text, timeoutMs } from "../shared/decode.js";
+import { providerSettings } from "../shared/settings.js";
 
-const hostOf = (context: Context): string => text(context.config.docker_host) || process.env.DOCKER_HOST || defaultHost;
+const hostOf = (context: Context): string => providerSettings(context).docker_host || process.env.DOCKER_HOST || defaultHost;
 
 export const engineOf = (context: Context): Engine => {
   const host = hostOf(context);
@@ -25,8 +25,8 @@ export function toDiagnostic(cause: EngineError, subject: string): Diagnostic {
 
 type Limited = {
   readonly verb: "create" | "update" | "delete";
-  readonly fallback: string;
-  readonly resource: ObjectValue;
+  /** A duration. */
+  readonly timeout: string;
   /** Bytes that the object will use on the Docker host, for the error when the disk is full. */
   readonly wantsBytes?: number;
 };
@@ -43,14 +43,14 @@ async function withSpaceDetails(context: Context, cause: EngineError, wantsBytes
 }
 
 /** Runs a create, update or delete. An EngineError becomes an error diagnostic, with `kept` as the state. */
-export async function change(
+export async function change<V>(
   context: Context,
   subject: string,
   limit: Limited,
-  kept: ObjectValue | null,
-  work: (engine: Engine) => Promise<StateResponse>,
-): Promise<StateResponse> {
-  const limitMs = timeoutMs(limit.resource, limit.verb, limit.fallback);
+  kept: NoInfer<V> | null,
+  work: (engine: Engine) => Promise<StateResponse<NoInfer<V>>>,
+): Promise<StateResponse<V>> {
+  const limitMs = toMilliseconds(limit.timeout) ?? 0;
   try {
     return await withTimeLimit(limitMs, context.signal, (signal) => work(engineOf(context).withSignal(signal)));
   } catch (cause) {
@@ -60,7 +60,7 @@ export async function change(
       ? error(
           "local-timeout",
           `${subject}: ${limit.verb} timed out`,
-          `The ${limit.verb} did not finish within timeouts.${limit.verb} (default ${limit.fallback}). Increase the timeout, or check the load on the Docker Engine at ${hostOf(context)}.`,
+          `The ${limit.verb} did not finish within timeouts.${limit.verb} (${limit.timeout}). Increase the timeout, or check the load on the Docker Engine at ${hostOf(context)}.`,
         )
       : toDiagnostic(await withSpaceDetails(context, cause, limit.wantsBytes), subject);
     return { state: kept, diagnostics: [diagnostic] };
@@ -68,12 +68,12 @@ export async function change(
 }
 
 /** Runs a read. An object is gone only if Docker says so. If Docker is unreachable, keeps the state and warns. */
-export async function read(
+export async function read<V>(
   context: Context,
   subject: string,
-  state: ObjectValue,
-  work: (engine: Engine) => Promise<ObjectValue | null>,
-): Promise<StateResponse> {
+  state: V,
+  work: (engine: Engine) => Promise<NoInfer<V> | null>,
+): Promise<StateResponse<V>> {
   try {
     return { state: await work(engineOf(context)) };
   } catch (cause) {

@@ -6,71 +6,66 @@ import { shardsOf } from "../../cluster/hosted/move/places.js";
 import { readFacts } from "../../cluster/lifecycle/facts/read.js";
 import { whileDelivering } from "../../cluster/lifecycle/membership/boot-delivery.js";
 import { describeTarget, migrationOf } from "../../cluster/lifecycle/rollout/migration-lease.js";
+import { defineResource } from "../../terraform/framework/define.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, DeleteRequest, Resource, StateResponse } from "../../terraform/framework/resource.js";
-import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
+import { isUnknown, known } from "../../terraform/framework/value.js";
 import { accessFrom } from "../shared/access.js";
 import { packedAgent } from "../shared/agent.js";
 import { stagesOf } from "../shared/boot-stages.js";
-import { badTimeouts, text, timeoutMs } from "../shared/decode.js";
-import { badTimeout, capital } from "../shared/messages.js";
+import { capital } from "../shared/messages.js";
 import { isLost, isSnapshotSkipped, lostVariable, noSnapshotVariable } from "../shared/overrides.js";
 import { clusterRunState, operationOptions } from "../shared/session.js";
-import { migrationFrom, moveSchema, moveTimeouts, sideOf, stepsIn } from "./schema.js";
+import { timeoutMs } from "../shared/timeouts.js";
+import type { Move } from "./schema.js";
+import { decodeMove, migrationFrom, moveSchema, stepsIn } from "./schema.js";
 
-const kinds = { from: ["dedicated", "hosted", "adopted"], to: ["dedicated", "hosted"] } as const;
-const needs: Readonly<Record<string, readonly string[]>> = {
-  dedicated: ["addresses"],
-  hosted: ["shard", "replicas", "port_set", "access"],
-};
+const needs = { dedicated: ["addresses"], hosted: ["shard", "replicas", "port_set", "access"] } as const;
 
 const invalid = (path: readonly string[], detail: string): Diagnostic =>
   error("invalid-value", `Invalid value for ${path.join(".")}`, detail, path);
 
-function sideProblems(config: ObjectValue, name: "from" | "to"): readonly Diagnostic[] {
-  const side = sideOf(config, name);
-  const kind = text(side.kind);
-  if (kind === null) return [];
-  if (!kinds[name].some((one) => one === kind))
-    return [invalid([name, "kind"], `${name}.kind is ${JSON.stringify(kind)}. Allowed: ${kinds[name].join(", ")}.`)];
-  if (typeof side.replicas === "number" && ![1, 3, 5].includes(side.replicas))
-    return [invalid([name, "replicas"], `${name}.replicas is ${side.replicas}. Allowed: 1, 3, 5.`)];
-  const missing = (needs[kind] ?? []).filter((field) => (side[field] ?? null) === null);
+function sideProblems(config: Move, name: "from" | "to"): readonly Diagnostic[] {
+  const side = known(config[name]);
+  const kind = side?.kind;
+  if (side === null || (kind !== "dedicated" && kind !== "hosted")) return [];
+  const missing = needs[kind].filter((field) => side[field] === null);
   return missing.map((field) => invalid([name, field], `${name}.${field} is required if ${name}.kind is "${kind}".`));
 }
 
-function pairProblems(config: ObjectValue): readonly Diagnostic[] {
-  const from = sideOf(config, "from");
-  const to = sideOf(config, "to");
-  if (to.kind === "dedicated" && text(from.kind) !== null && from.kind !== "hosted")
+function pairProblems(config: Move): readonly Diagnostic[] {
+  const from = known(config.from);
+  const to = known(config.to);
+  if (from === null || to === null) return [];
+  if (to.kind === "dedicated" && known(from.kind) !== null && from.kind !== "hosted")
     return [invalid(["to", "kind"], "One of the two places must be hosted. To replace machines, change their settings instead.")];
-  const same = ["shard", "port_set"].filter((field) => from[field] === to[field] && (to[field] ?? null) !== null && !isUnknown(to[field]));
+  const same = (["shard", "port_set"] as const).filter((field) => from[field] === to[field] && to[field] !== null && !isUnknown(to[field]));
   return same.map((field) =>
     invalid(["to", field], `from.${field} and to.${field} are both ${JSON.stringify(to[field])}. They must differ.`),
   );
 }
 
-const endOf = (value: ObjectValue): string => (value.hold === true ? "held" : "done");
+const endOf = (value: Move): string => (value.hold === true ? "held" : "done");
 
 /** What the agents act on. Credentials, versions and timeouts change without another migration. */
-function requestOf(value: ObjectValue): string {
-  const [from, to] = (["from", "to"] as const).map((side) => ({ ...sideOf(value, side), access: null }));
+function requestOf(value: Move): string {
+  const [from, to] = [value.from, value.to].map((side) => ({ ...known(side), access: null }));
   return canonicalJson([from, to, value.hold]);
 }
 
 const finishOrReverse =
   "Apply again with control_plane.move to finish it, or exchange the two places to reverse it (docs/guides/move-control-plane.md).";
 
-async function run({ prior, planned }: ApplyRequest, context: Context, verb: "create" | "update"): Promise<StateResponse> {
-  const cluster = String(planned.cluster);
-  const state = { ...planned, id: cluster, steps: stepsIn(planned), state: endOf(planned) };
+async function run({ prior, planned }: ApplyRequest<Move>, context: Context, verb: "create" | "update"): Promise<StateResponse<Move>> {
+  const { cluster } = decodeMove(planned);
+  const state: Move = { ...planned, id: cluster, steps: stepsIn(planned), state: endOf(planned) };
   if (prior && prior.state === state.state && requestOf(prior) === requestOf(planned)) return { state };
   const { migrate } = await import("../../cluster/hosted/move/run.js");
   const migration = migrationFrom(planned, context);
-  const given = Array.isArray(planned.boot_stages) ? planned.boot_stages : [null];
+  const given = known(planned.boot_stages) ?? [null];
   const stages = migration.to.kind === "hosted" ? [] : await stagesOf(given, "control-plane");
   const options = {
-    ...operationOptions(context, timeoutMs(planned, verb, moveTimeouts[verb]), { cluster }),
+    ...operationOptions(context, timeoutMs(decodeMove(planned), verb), { cluster }),
     agent: agentObject(await packedAgent(context)),
     skipSnapshot: isSnapshotSkipped(cluster),
   };
@@ -89,7 +84,7 @@ async function run({ prior, planned }: ApplyRequest, context: Context, verb: "cr
 }
 
 /** The last gate before a place is deleted. honest_barrier refuses the same at plan time, if it can read the cluster. */
-async function letGo({ prior, private: marks }: DeleteRequest, context: Context): Promise<StateResponse> {
+async function letGo({ prior, private: marks }: DeleteRequest<Move>, context: Context): Promise<StateResponse<Move>> {
   // The resource is tainted. The next Create continues the migration.
   if (marks.how !== "leave") return { state: null };
   const migration = migrationFrom(prior, context);
@@ -102,7 +97,7 @@ async function letGo({ prior, private: marks }: DeleteRequest, context: Context)
   // An adopted cluster is not this configuration's to destroy, and would lose its quorum with the hosted members.
   const destroyed = (shared.isTornDown || (facts.ok && facts.value.tornDown)) && migration.from.kind !== "adopted";
   if (unfinished && !destroyed && !shared.isRestoring && !isLost(cluster)) {
-    const target = describeTarget(lease ?? { shard: text(sideOf(prior, "to").shard) });
+    const target = describeTarget(lease ?? { shard: decodeMove(prior).to.shard });
     const detail = `Its control plane is migrating to ${target}, and both places may hold etcd's votes. Nothing was deleted. ${finishOrReverse} To delete it all the same, set ${lostVariable}=${cluster} for one run.`;
     return { state: prior, diagnostics: [error("move-unfinished", `Cluster ${cluster} is still migrating`, detail)] };
   }
@@ -125,23 +120,18 @@ async function letGo({ prior, private: marks }: DeleteRequest, context: Context)
   return { state: null, diagnostics };
 }
 
-export const honestMove: Resource = {
+export const honestMove: Resource = defineResource({
   name: "honest_move",
   schema: moveSchema,
 
-  validate: async ({ config }) => [
-    ...sideProblems(config, "from"),
-    ...sideProblems(config, "to"),
-    ...pairProblems(config),
-    ...badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
-  ],
+  validate: async ({ config }) => [...sideProblems(config, "from"), ...sideProblems(config, "to"), ...pairProblems(config)],
 
   async plan({ prior, proposed, private: seen }) {
     if (proposed === null) return { planned: null, private: { ...seen, how: "leave" } };
     // Another release may have listed the steps differently.
     if (proposed === prior && prior.state === endOf(prior)) return { planned: prior };
     const state = isUnknown(proposed.hold) ? proposed.hold : endOf(proposed);
-    return { planned: { ...proposed, id: proposed.cluster ?? null, steps: stepsIn(proposed), state } };
+    return { planned: { ...proposed, id: proposed.cluster, steps: stepsIn(proposed), state } };
   },
 
   create: (request, context) => run(request, context, "create"),
@@ -150,4 +140,4 @@ export const honestMove: Resource = {
   delete: letGo,
 
   importRefused: "Apply the configuration instead: honest_move finds a migration that is under way and waits for its end.",
-};
+});

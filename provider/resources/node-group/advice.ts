@@ -7,16 +7,16 @@ import { nodeGroupInputs } from "../../composite/attributes.js";
 import { plainInputs, problemDiagnostics, riskWarning } from "../../composite/input.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
+import { known } from "../../terraform/framework/value.js";
 import { readHandle } from "../composite/handle.js";
 import { candidateOf, neighborProblems } from "../composite/neighbors.js";
-import { text } from "../shared/decode.js";
 import { groupQuotaWarnings } from "./quotas.js";
+import type { NodeGroup } from "./schema.js";
 
 const keyOf = ({ code, path }: Problem): string => JSON.stringify([code, path]);
 
-export function groupAdvice(config: ObjectValue, context: Context): readonly Diagnostic[] {
-  const name = text(config.name);
+export function groupAdvice(config: NodeGroup, context: Context): readonly Diagnostic[] {
+  const name = known(config.name);
   const cluster = readHandle(config.cluster)?.spec;
   if (name === null || !cluster) return [];
   const candidate = candidateOf({ ...cluster, node_groups: { [name]: plainInputs(nodeGroupInputs, config) } });
@@ -28,7 +28,7 @@ export function groupAdvice(config: ObjectValue, context: Context): readonly Dia
     ...betterKnown(spec, mappingOf(spec)).filter((problem) => problem.code !== quotaCode && !ofCluster.has(keyOf(problem))),
     ...groupQuotaWarnings(context, spec),
   ];
-  const got = text(config.cluster_name);
+  const got = known(config.cluster_name);
   const message = "is not the name of the group's cluster";
   const mismatch = { code: "name.mismatch", path: [...below, "cluster_name"], message, got, allowed: `"${spec.name}"`, fix: "remove it" };
   return [

@@ -5,18 +5,18 @@ import { plainInputs, problemDiagnostics } from "../../composite/input.js";
 import { incompletePlanWarning, mustBeKnown, parsePartly, partlyKnown, refusedUnknowns } from "../../composite/unknown-inputs.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { PlanResponse } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
+import { known } from "../../terraform/framework/value.js";
 import { readHandle } from "../composite/handle.js";
-import { text } from "../shared/decode.js";
+import type { NodeGroup } from "./schema.js";
 
-export function planPartlyKnownGroup(prior: ObjectValue | null, proposed: ObjectValue): PlanResponse {
-  const refuse = (diagnostics: readonly Diagnostic[]): PlanResponse => ({ planned: prior ?? proposed, diagnostics });
-  const name = text(proposed.name);
+export function planPartlyKnownGroup(prior: NodeGroup | null, proposed: NodeGroup): PlanResponse<NodeGroup> {
+  const refuse = (diagnostics: readonly Diagnostic[]): PlanResponse<NodeGroup> => ({ planned: prior ?? proposed, diagnostics });
+  const name = known(proposed.name);
   if (name === null) return refuse([mustBeKnown("name", "it is part of the machine names", "name")]);
   const cluster = readHandle(proposed.cluster)?.spec;
   const group = plainInputs(nodeGroupInputs, proposed);
   // A cluster that accepts every group leaves the problems that do not depend on the cluster.
-  const anyCluster = { name: "cluster", version: text(proposed.version) ?? defaultVersion, iaas: { preview: {} } };
+  const anyCluster = { name: "cluster", version: known(proposed.version) ?? defaultVersion, iaas: { preview: {} } };
   const partly = partlyKnown({ ...(cluster ?? anyCluster), node_groups: { [name]: group } });
   const refused = refusedUnknowns(partly, 2);
   if (refused.length > 0) return refuse(refused);
@@ -26,11 +26,11 @@ export function planPartlyKnownGroup(prior: ObjectValue | null, proposed: Object
 
   const fields = [...(cluster ? [] : ["cluster"]), ...partly.unknowns.map((path) => path.slice(2).join("."))];
   const [first = "cluster"] = fields;
-  const isSame = ["name", "original_name"].every((part) => (prior[part] ?? null) === (proposed[part] ?? null));
+  const isSame = (["name", "original_name"] as const).every((part) => prior[part] === proposed[part]);
   if (!isSame || (cluster && cluster.name !== prior.cluster_name))
     return refuse([mustBeKnown(first, "a new name or cluster may replace the group", first.replace(/\..*/, ""))]);
   return {
-    planned: { ...proposed, ...(cluster ? { id: prior.id ?? null, cluster_name: prior.cluster_name ?? null } : {}) },
+    planned: { ...proposed, ...(cluster ? { id: prior.id, cluster_name: prior.cluster_name } : {}) },
     diagnostics: [incompletePlanWarning(`Node group ${name}`, fields)],
   };
 }

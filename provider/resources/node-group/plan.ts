@@ -14,7 +14,7 @@ import { checkpointFolderOf } from "../../composite/state/paths.js";
 import { parseStoredSpec } from "../../composite/stored-spec.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Context, PlanRequest, PlanResponse } from "../../terraform/framework/resource.js";
-import { isUnknown, type ObjectValue } from "../../terraform/framework/value.js";
+import { isObject, isUnknown, known } from "../../terraform/framework/value.js";
 import { isSettled, sameInputs, stillWaiting } from "../cluster/plan.js";
 import { refusedByAll } from "../composite/clusters-seen.js";
 import { givenBefore, readHandle } from "../composite/handle.js";
@@ -23,9 +23,9 @@ import { logPath } from "../composite/log-file.js";
 import type { VendorFactory } from "../composite/session.js";
 import type { Desired } from "../composite/target.js";
 import { planWork } from "../composite/work.js";
-import { isObject, text } from "../shared/decode.js";
 import { planPartlyKnownGroup } from "./partial-plan.js";
 import { poolClash } from "./pools-seen.js";
+import type { NodeGroup } from "./schema.js";
 
 export type ParseResult =
   | { readonly wanted: Desired; readonly pool: string; readonly problems?: never }
@@ -40,9 +40,9 @@ const noAutoscaler = (group: string): Diagnostic =>
   );
 
 /** `state`: the group as it exists, whose workers are kept. If it is `value` itself, it is parsed as stored data. */
-export function parseGroup(value: ObjectValue, state: ObjectValue | null): ParseResult {
+export function parseGroup(value: NodeGroup, state: NodeGroup | null): ParseResult {
   const handle = readHandle(value.cluster);
-  const name = text(value.name);
+  const name = known(value.name);
   if (handle === null || name === null) return { problems: [noHandle] };
   const existing = state?.cluster_name === handle.spec.name ? state : null;
   const parse = value === state ? parseStoredSpec : parseSpec;
@@ -56,7 +56,7 @@ export function parseGroup(value: ObjectValue, state: ObjectValue | null): Parse
   return { wanted: { ...evaluateGroup(spec, name), outside: handle.outside, known: handle.known, key: `${spec.name}-${pool}` }, pool };
 }
 
-const ofCluster = (cluster: Json, name: string, group: ObjectValue, defaults: Json | null = null, overrides: Json | null = null) => ({
+const ofCluster = (cluster: Json, name: string, group: NodeGroup, defaults: Json | null = null, overrides: Json | null = null) => ({
   ...cluster,
   node_groups: { [name]: { ...defaults, ...plainInputs(nodeGroupInputs, group), ...overrides } },
 });
@@ -65,8 +65,8 @@ const ofCluster = (cluster: Json, name: string, group: ObjectValue, defaults: Js
  * Validates a node group. If the cluster is known (a literal handle, or at the start of a plan), reports every problem. Otherwise reports
  * problems that do not depend on the cluster, and warns if no cluster in the configuration accepts the group.
  */
-export function groupProblems(config: ObjectValue, context: Context): readonly Diagnostic[] {
-  const name = text(config.name) ?? "group";
+export function groupProblems(config: NodeGroup, context: Context): readonly Diagnostic[] {
+  const name = known(config.name) ?? "group";
   const handle = readHandle(config.cluster);
   if (handle !== null) return problemDiagnostics(parseSpec(ofCluster(handle.spec, name, config)).problems ?? [], ["node_groups", name]);
   const group = plainInputs(nodeGroupInputs, config);
@@ -80,18 +80,18 @@ export function groupProblems(config: ObjectValue, context: Context): readonly D
 }
 
 export async function planNodeGroup(
-  { prior, proposed }: PlanRequest,
+  { prior, proposed }: PlanRequest<NodeGroup>,
   context: Context,
   vendorFactory: VendorFactory,
-): Promise<PlanResponse> {
+): Promise<PlanResponse<NodeGroup>> {
   if (proposed === null) return { planned: null };
-  const refuse = (diagnostics: readonly Diagnostic[]): PlanResponse => ({ planned: prior ?? proposed, diagnostics });
+  const refuse = (diagnostics: readonly Diagnostic[]): PlanResponse<NodeGroup> => ({ planned: prior ?? proposed, diagnostics });
   const isPartlyKnown = hasUnknownInput(nodeGroupInputs, proposed) || isUnknown(proposed.name) || isHandleUnknown(proposed);
   if (isPartlyKnown) return planPartlyKnownGroup(prior, proposed);
   const { wanted, pool, problems } = parseGroup(proposed, prior);
   if (!wanted) return refuse(problems);
   const { spec } = wanted;
-  const name = String(proposed.name);
+  const name = known(proposed.name) ?? "";
   const other = prior !== null && (prior.cluster_name !== spec.name || poolOf(prior) !== pool);
   const renamed = prior !== null && prior.name !== name;
   const foreign = prior && (other || renamed) ? importedOther(prior, "group", `${spec.name}:${name}`) : [];
@@ -105,10 +105,10 @@ export async function planNodeGroup(
   if (work.diagnostics.some((d) => d.severity === "error")) return refuse(work.diagnostics);
   const same = prior !== null && !other && !renamed && sameInputs(nodeGroupInputs, prior, proposed) && sameCluster(prior, proposed);
   if (prior && same && isSettled(prior, work)) {
-    const timeouts = proposed.timeouts ?? null;
+    const timeouts = proposed.timeouts;
     return { planned: { ...prior, timeouts }, diagnostics: [...work.diagnostics, ...stillWaiting(spec.name, work)] };
   }
-  const planned: ObjectValue = {
+  const planned: NodeGroup = {
     ...proposed,
     id: `${spec.name}:${pool}`,
     cluster_name: spec.name,
@@ -119,12 +119,12 @@ export async function planNodeGroup(
   return { planned, diagnostics: work.diagnostics, ...moved };
 }
 
-const isHandleUnknown = ({ cluster }: ObjectValue): boolean => isUnknown(isObject(cluster) ? cluster.spec : cluster);
+const isHandleUnknown = ({ cluster }: NodeGroup): boolean => isUnknown(isObject(cluster) ? cluster.spec : cluster);
 
 /** Whether the cluster's handle is unchanged. */
-const sameCluster = (prior: ObjectValue, proposed: ObjectValue): boolean =>
-  ["spec", "trust"].every((part) => partOf(prior, part) !== null && partOf(prior, part) === partOf(proposed, part));
-const partOf = (value: ObjectValue, part: string): string | null => (isObject(value.cluster) ? text(value.cluster[part]) : null);
+const sameCluster = (prior: NodeGroup, proposed: NodeGroup): boolean =>
+  (["spec", "trust"] as const).every((part) => partOf(prior, part) !== null && partOf(prior, part) === partOf(proposed, part));
+const partOf = (value: NodeGroup, part: "spec" | "trust"): string | null => known(known(value.cluster)?.[part]);
 
 const noHandle = error(
   "cluster-handle-unknown",

@@ -10,29 +10,34 @@ import { join } from "../../cluster/lifecycle/membership/join.js";
 import type { OperationOptions } from "../../cluster/lifecycle/membership/operation.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, StateResponse } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
+import { known } from "../../terraform/framework/value.js";
 import { stagesOf } from "../shared/boot-stages.js";
-import { text, timeoutMs } from "../shared/decode.js";
 import { capital, consoleHint } from "../shared/messages.js";
 import { clusterClient, clusterRunState, operationOptions } from "../shared/session.js";
+import { timeoutMs } from "../shared/timeouts.js";
 import { deferToBarrier } from "./pending.js";
-import { type NodeInput, nodeInput } from "./schema.js";
+import type { NodeValues } from "./schema.js";
+import { decodeNode, type NodeInput, nodeInput } from "./schema.js";
 
 /** The machine may be waiting for its boot stage. */
-async function delivering(planned: ObjectValue, context: Context, work: () => Promise<StateResponse>): Promise<StateResponse> {
+async function delivering(
+  planned: NodeValues,
+  context: Context,
+  work: () => Promise<StateResponse<NodeValues>>,
+): Promise<StateResponse<NodeValues>> {
   const { access, role } = nodeInput(planned);
-  return whileDelivering(clusterClient(context, access), await stagesOf([planned.boot_stage ?? null], role), context.clock, work);
+  return whileDelivering(clusterClient(context, access), await stagesOf([planned.boot_stage], role), context.clock, work);
 }
 
-export const createNode = ({ planned }: ApplyRequest, context: Context): Promise<StateResponse> =>
+export const createNode = ({ planned }: ApplyRequest<NodeValues>, context: Context): Promise<StateResponse<NodeValues>> =>
   delivering(planned, context, () => create(planned, context));
 
-async function create(planned: ObjectValue, context: Context): Promise<StateResponse> {
+async function create(planned: NodeValues, context: Context): Promise<StateResponse<NodeValues>> {
   const gen = randomBytes(4).toString("hex");
   const node = nodeInput(planned);
-  const state: ObjectValue = { ...planned, node_name: node.nodeName, membership: "member", gen };
+  const state: NodeValues = { ...planned, node_name: node.nodeName, membership: "member", gen };
   const client = clusterClient(context, node.access);
-  const options = operationOptions(context, timeoutMs(planned, "create", "20m"), { node: node.nodeName });
+  const options = operationOptions(context, timeoutMs(decodeNode(planned), "create"), { node: node.nodeName });
 
   // A cluster that is restored was ready before, so an unreachable API does not mean that it is bootstrapping.
   const shared = clusterRunState(context, node.access);
@@ -59,17 +64,17 @@ async function create(planned: ObjectValue, context: Context): Promise<StateResp
   return { state, private: ready.ok ? { complete: true } : {}, diagnostics: [joinError(node, joined.failure)] };
 }
 
-export async function updateNode({ prior, planned }: ApplyRequest, context: Context): Promise<StateResponse> {
-  const state: ObjectValue = { ...planned, membership: "member" };
+export async function updateNode({ prior, planned }: ApplyRequest<NodeValues>, context: Context): Promise<StateResponse<NodeValues>> {
+  const state: NodeValues = { ...planned, membership: "member" };
   if (prior && prior.membership === "member" && !touchesNode(prior, planned)) return { state };
   return delivering(planned, context, () => rejoin(prior, state, context));
 }
 
-async function rejoin(prior: ObjectValue | null, state: ObjectValue, context: Context): Promise<StateResponse> {
+async function rejoin(prior: NodeValues | null, state: NodeValues, context: Context): Promise<StateResponse<NodeValues>> {
   const node = nodeInput(state);
-  const gen = text(state.gen) ?? "";
+  const gen = known(state.gen) ?? "";
   const client = clusterClient(context, node.access);
-  const options = operationOptions(context, timeoutMs(state, "update", "20m"), { node: node.nodeName });
+  const options = operationOptions(context, timeoutMs(decodeNode(state), "update"), { node: node.nodeName });
   const shared = clusterRunState(context, node.access);
   const unborn = prior?.membership === "unborn";
   const ready = await isClusterReady(client, node.cluster, { ...options, mustAnswer: shared.wasReady || !unborn });
@@ -82,9 +87,9 @@ async function rejoin(prior: ObjectValue | null, state: ObjectValue, context: Co
 }
 
 /** Whether the change must be written to the cluster. The other attributes matter only to later runs. */
-const touchesNode = (prior: ObjectValue, planned: ObjectValue): boolean =>
-  ["pool", "labels", "taints", "address", "addresses"].some(
-    (name) => JSON.stringify(prior[name] ?? null) !== JSON.stringify(planned[name] ?? null),
+const touchesNode = (prior: NodeValues, planned: NodeValues): boolean =>
+  (["pool", "labels", "taints", "address", "addresses"] as const).some(
+    (name) => JSON.stringify(prior[name]) !== JSON.stringify(planned[name]),
   );
 
 function joinNode(client: KubeClient, node: NodeInput, gen: string, options: OperationOptions, context: Context): Promise<Outcome<void>> {

@@ -6,19 +6,24 @@ import { removeNode } from "../../cluster/lifecycle/membership/remove.js";
 import { lostMemberMs, shutdownMs } from "../../cluster/lifecycle/membership/shutdown.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, DeleteRequest, StateResponse } from "../../terraform/framework/resource.js";
-import { text, timeoutMs } from "../shared/decode.js";
+import { known } from "../../terraform/framework/value.js";
 import { capital } from "../shared/messages.js";
 import { isLost, isSnapshotSkipped, lostVariable, noSnapshotVariable } from "../shared/overrides.js";
 import { clusterClient, clusterRunState, operationOptions } from "../shared/session.js";
+import { timeoutMs } from "../shared/timeouts.js";
 import { removalPlanFrom } from "./private-state.js";
-import { type NodeInput, nodeInput } from "./schema.js";
+import type { NodeValues } from "./schema.js";
+import { decodeNode, type NodeInput, nodeInput } from "./schema.js";
 
-export async function deleteNode({ prior, private: data }: DeleteRequest, context: Context): Promise<StateResponse> {
+export async function deleteNode(
+  { prior, private: data }: DeleteRequest<NodeValues>,
+  context: Context,
+): Promise<StateResponse<NodeValues>> {
   const node = nodeInput(prior);
   const result = await removeNode(clusterClient(context, node.access), node, {
-    ...operationOptions(context, timeoutMs(prior, "delete", "30m"), { node: node.nodeName }),
+    ...operationOptions(context, timeoutMs(decodeNode(prior), "delete"), { node: node.nodeName }),
     plan: removalPlanFrom(data),
-    gen: text(prior.gen),
+    gen: known(prior.gen),
     shared: clusterRunState(context, node.access),
     lost: isLost(node.nodeName),
     skipSnapshot: isSnapshotSkipped(node.cluster),

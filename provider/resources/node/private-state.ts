@@ -2,25 +2,25 @@
 // empty private state, so anything else counts as a replacement.
 import type { RemovalPlan } from "../../cluster/lifecycle/membership/removal-types.js";
 import type { Private } from "../../terraform/framework/resource.js";
-import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { text, texts } from "../shared/decode.js";
+import { hasUnknown, known } from "../../terraform/framework/value.js";
+import type { NodeValues } from "./schema.js";
+import { decodeNode } from "./schema.js";
 
-export const leaveState = (prior: ObjectValue | null, seen: Private): Private => ({
+export const leaveState = (prior: NodeValues | null, seen: Private): Private => ({
   how: "leave",
-  gen: text(prior?.gen) ?? null,
+  gen: known(prior?.gen),
   complete: seen.complete === true,
 });
 
-export const replaceState = (prior: ObjectValue | null, planned: ObjectValue, seen: Private, machineGone: boolean): Private => {
-  const vmId = text(planned.vm_id);
-  const version = text(planned.version);
-  const number = Number(planned.etcd_number ?? 0);
+export const replaceState = (prior: NodeValues | null, planned: NodeValues, seen: Private, machineGone: boolean): Private => {
+  const vmId = known(planned.vm_id);
+  const { version, etcd_number: number } = decodeNode(planned);
   // Terraform plans a replacement twice. The second call has no prior state but receives the first call's private state, and Delete
   // receives the second result. A tainted resource has neither.
   const first: Private = prior === null ? seen : {};
-  const gen = text(prior?.gen) ?? (typeof first.gen === "string" ? first.gen : null);
-  const restoring = prior === null ? first.restoring === true : number > Number(prior.etcd_number ?? 0);
-  const members = hasUnknown(planned.members ?? null) ? null : texts(planned.members);
+  const gen = known(prior?.gen) ?? (typeof first.gen === "string" ? first.gen : null);
+  const restoring = prior === null ? first.restoring === true : number > decodeNode(prior).etcd_number;
+  const members = hasUnknown(planned.members) ? null : decodeNode(planned).members;
   return {
     how: "replace",
     gen,

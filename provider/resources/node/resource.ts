@@ -1,26 +1,25 @@
 // honest_node: joins one machine to a cluster, and removes it safely before the machine is deleted.
 
 import { controlPlaneLabels, reservedLabel } from "../../../constructs/spec/rules/reserved-labels.js";
-import { parseTaint } from "../../cluster/lifecycle/membership/labels.js";
-import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
+import { defineResource } from "../../terraform/framework/define.js";
+import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import type { Resource } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
+import { known } from "../../terraform/framework/value.js";
 import { accessFrom, isWholeAccess } from "../shared/access.js";
-import { badTimeouts, text, textMap, texts } from "../shared/decode.js";
 import { isMachineGone } from "../shared/gone.js";
-import { badTimeout } from "../shared/messages.js";
 import { clusterRunState } from "../shared/session.js";
 import { createNode, updateNode } from "./create.js";
 import { deleteNode } from "./delete.js";
 import { planNode } from "./plan.js";
 import { readNode } from "./read.js";
-import { nodeSchema } from "./schema.js";
+import type { NodeValues } from "./schema.js";
+import { decodeNode, nodeSchema } from "./schema.js";
 import { zoneChangeRefusal } from "./zone.js";
 
 /** Not errors as in the spec, because earlier releases accepted these labels here. */
-const roleLabelWarnings = ({ labels }: ObjectValue): readonly Diagnostic[] =>
+const roleLabelWarnings = (config: NodeValues): readonly Diagnostic[] =>
   controlPlaneLabels
-    .filter((key) => Object.hasOwn(textMap(labels), key))
+    .filter((key) => Object.hasOwn(decodeNode(config).labels, key))
     .map((key) =>
       warning(
         "control-plane-label",
@@ -30,30 +29,11 @@ const roleLabelWarnings = ({ labels }: ObjectValue): readonly Diagnostic[] =>
       ),
     );
 
-export const honestNode: Resource = {
+export const honestNode: Resource = defineResource({
   name: "honest_node",
   schema: nodeSchema,
 
-  async validate({ config }) {
-    const role = text(config.role);
-    return [
-      ...(role === null || role === "control-plane" || role === "worker"
-        ? []
-        : [error("invalid-role", "Invalid node role", `role is ${JSON.stringify(role)}. Allowed: control-plane, worker.`, ["role"])]),
-      ...texts(config.taints)
-        .filter((taint) => parseTaint(taint) === undefined)
-        .map((taint) =>
-          error(
-            "invalid-taint",
-            "Invalid taint",
-            `taints contains ${JSON.stringify(taint)}. Use key=value:Effect, where Effect is NoSchedule, PreferNoSchedule or NoExecute.`,
-            ["taints"],
-          ),
-        ),
-      ...(role === "worker" ? roleLabelWarnings(config) : []),
-      ...badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
-    ];
-  },
+  validate: async ({ config }) => (config.role === "worker" ? roleLabelWarnings(config) : []),
 
   async plan(request, context) {
     const refused = zoneChangeRefusal(request);
@@ -62,11 +42,11 @@ export const honestNode: Resource = {
     // A replacement is planned a second time, without a prior state.
     if (prior === null && proposed !== null && seen.complete !== true && isWholeAccess(proposed.access))
       clusterRunState(context, accessFrom(proposed)).expectDeferredJoin();
-    return planNode(request, isMachineGone(context, text(request.prior?.vm_id) ?? ""));
+    return planNode(request, isMachineGone(context, known(request.prior?.vm_id) ?? ""));
   },
   create: createNode,
   update: updateNode,
   read: readNode,
   delete: deleteNode,
   importRefused: "Apply the configuration instead: honest_node finds the existing Node and adopts it unchanged.",
-};
+});

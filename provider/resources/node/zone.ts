@@ -2,17 +2,20 @@
 // list of zones can move most nodes at once, which loses the cluster's data.
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { PlanRequest } from "../../terraform/framework/resource.js";
-import { textMap } from "../shared/decode.js";
 import { isLost, lostVariable } from "../shared/overrides.js";
+import type { NodeValues } from "./schema.js";
+import { decodeNode } from "./schema.js";
 
 const zoneLabel = "topology.kubernetes.io/zone";
 
-export function zoneChangeRefusal({ prior, proposed, private: seen }: PlanRequest): readonly Diagnostic[] {
+export function zoneChangeRefusal({ prior, proposed, private: seen }: PlanRequest<NodeValues>): readonly Diagnostic[] {
   if (prior?.role !== "control-plane" || proposed?.name !== prior.name || proposed === null || seen.complete !== true) return [];
-  const name = String(prior.name);
-  const from = textMap(prior.labels)[zoneLabel];
-  const to = textMap(proposed.labels)[zoneLabel];
-  const restoring = Number(proposed.etcd_number ?? 0) > Number(prior.etcd_number ?? 0);
+  const before = decodeNode(prior);
+  const after = decodeNode(proposed);
+  const { name } = before;
+  const from = before.labels[zoneLabel];
+  const to = after.labels[zoneLabel];
+  const restoring = after.etcd_number > before.etcd_number;
   if (from === undefined || to === undefined || from === to || restoring || isLost(name)) return [];
   return [
     error(

@@ -6,7 +6,8 @@ import { tunnelTo } from "../../base/net/proxy.js";
 import { isBootListener } from "../../clients/kube/boot-listener.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
+import { known } from "../../terraform/framework/value.js";
+import type { PkiValues } from "./schema.js";
 
 const limitMs = 5_000;
 
@@ -41,9 +42,9 @@ export const detectBootstrap = (context: Context, endpoint: string, ca: string):
  * The deadline is in the machines' boot documents and the disks are formatted for this cluster, so no later apply can extend it.
  * The plan warns, because the apply would wait half an hour for a bootstrap that cannot happen.
  */
-export function deadlineExpiredWarning({ cluster, endpoint, born, ticket_not_after }: ObjectValue, now: number): readonly Diagnostic[] {
+export function deadlineExpiredWarning({ cluster, endpoint, born, ticket_not_after }: PkiValues, now: number): readonly Diagnostic[] {
   // Without an endpoint, the cluster was never probed.
-  if (born === true || typeof endpoint !== "string" || !(Date.parse(String(ticket_not_after)) < now)) return [];
+  if (born === true || typeof endpoint !== "string" || !(Date.parse(known(ticket_not_after) ?? "") < now)) return [];
   return [
     warning(
       "bootstrap-deadline-expired",

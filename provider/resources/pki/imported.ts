@@ -2,18 +2,7 @@
 import { UserError } from "../../base/user-error.js";
 import type { Pki } from "../../clients/pki/create.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
-import type { Attribute } from "../../terraform/framework/schema.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-
-export const importAttributes: Readonly<Record<string, Attribute>> = {
-  import_folder: {
-    type: "string",
-    optional: true,
-    description:
-      "Path of a copy of a kubeadm cluster's /etc/kubernetes/pki, whose CAs and service account key (RSA or EC P-256) are used instead of new ones. It is read only when the resource is created, and can be removed afterwards. Default: none.",
-  },
-  imported: { type: "bool", computed: true, description: "True if the original keys came from `import_folder`, otherwise null." },
-};
+import type { PkiValues } from "./schema.js";
 
 export async function readFolder(folder: string, now: number): Promise<Pki | Diagnostic> {
   const { importPki } = await import("../../clients/pki/import.js");
@@ -26,7 +15,7 @@ export async function readFolder(folder: string, now: number): Promise<Pki | Dia
 }
 
 /** `prior`: null if the plan creates the CAs. */
-export async function importProblems(prior: ObjectValue | null, proposed: ObjectValue, now: number): Promise<readonly Diagnostic[]> {
+export async function importProblems(prior: PkiValues | null, proposed: PkiValues, now: number): Promise<readonly Diagnostic[]> {
   const { import_folder: folder = null, cluster } = proposed;
   if (folder === null) return [];
   const refused = (detail: string) => [error("pki-import-refused", "Cannot import the cluster's keys", detail, ["import_folder"])];
@@ -34,7 +23,7 @@ export async function importProblems(prior: ObjectValue | null, proposed: Object
     return prior.imported === true
       ? []
       : refused(`Cluster ${cluster} already has its own CAs. Only a new cluster can adopt another; nothing was changed.`);
-  const [early] = ["rotation", "encryption", "service_account_rotation"].filter((name) => (proposed[name] ?? null) !== null);
+  const [early] = (["rotation", "encryption", "service_account_rotation"] as const).filter((name) => proposed[name] !== null);
   if (early !== undefined) return refused(`${early} is set. Adopt the cluster first, and set it in a later apply.`);
   const read = typeof folder === "string" ? await readFolder(folder, now) : null;
   return read !== null && "severity" in read ? [read] : [];

@@ -2,46 +2,42 @@
 import type { KeyStage } from "../../../constructs/blueprint/api-server.js";
 import type { KeyKind } from "../../clients/pki/keyring.js";
 import { formatRotation, nextInstead } from "../../clients/pki/rotation.js";
-import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
-import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { isObject } from "../shared/decode.js";
+import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
+import { hasUnknown, isObject, known } from "../../terraform/framework/value.js";
 import { keyRotationRefused, keyWords } from "../shared/key-rotation.js";
-import { rotationOf } from "./rotation.js";
+import { invalidValue } from "../shared/messages.js";
+import type { PkiValues } from "./schema.js";
+import { decodePki } from "./schema.js";
 
-export const keyAttribute: Readonly<Record<KeyKind, string>> = { encryption: "encryption", service_account: "service_account_rotation" };
+export const keyAttribute = { encryption: "encryption", service_account: "service_account_rotation" } as const satisfies Record<
+  KeyKind,
+  keyof PkiValues
+>;
 
-export const stageIn = (value: ObjectValue | null, kind: KeyKind): KeyStage | null => rotationOf(value?.[keyAttribute[kind]]);
+export const stageIn = (value: PkiValues | null, kind: KeyKind): KeyStage | null => {
+  const stage = value && decodePki(value)[keyAttribute[kind]];
+  return stage && { number: stage.number, state: stage.state };
+};
 
 /** The state that the plan moves to; null if it stays. */
-export function stepOf(prior: ObjectValue | null, planned: ObjectValue, kind: KeyKind): KeyStage | null {
+export function stepOf(prior: PkiValues | null, planned: PkiValues, kind: KeyKind): KeyStage | null {
   const before = stageIn(prior, kind);
   const wanted = stageIn(planned, kind);
   return before?.number === wanted?.number && before?.state === wanted?.state ? null : wanted;
 }
 
-export function stageProblems(config: ObjectValue, kind: KeyKind): readonly Diagnostic[] {
-  const name = keyAttribute[kind];
-  const least = kind === "encryption" ? 0 : 1;
-  const given = config[name];
-  if (!isObject(given) || hasUnknown(given)) return [];
-  const { number, state } = given;
-  const states = number === 0 ? ["retire"] : ["create", "promote", "retire"];
-  const wrong = (field: string, allowed: string): readonly Diagnostic[] => [
-    error("invalid-value", `Invalid value for ${name}.${field}`, `${name}.${field} is ${JSON.stringify(given[field])}; ${allowed}.`, [
-      name,
-      field,
-    ]),
-  ];
-  if (!Number.isInteger(number) || Number(number) < least || Number(number) > 1000)
-    return wrong("number", `it must be a whole number from ${least} to 1000`);
-  return states.includes(String(state)) ? [] : wrong("state", `it must be one of ${states.join(", ")}`);
+/** Number 0 is the key of a new cluster, which replaces no other. */
+export function originalKeyProblems({ encryption }: PkiValues): readonly Diagnostic[] {
+  const { number, state } = known(encryption) ?? {};
+  if (number !== 0 || (state !== "create" && state !== "promote")) return [];
+  return [invalidValue(["encryption", "state"], `is "${state}"; with number 0 it must be "retire"`)];
 }
 
 /** Why the key cannot go from its state in `prior` to that in `proposed`; `prior` is null for a new cluster. */
-function whyNot(prior: ObjectValue | null, proposed: ObjectValue, kind: KeyKind): string | null {
+function whyNot(prior: PkiValues | null, proposed: PkiValues, kind: KeyKind): string | null {
   const { field } = keyWords[kind];
-  const given = proposed[keyAttribute[kind]] ?? null;
-  if (hasUnknown(isObject(given) ? [given.number ?? null, given.state ?? null] : given))
+  const given = proposed[keyAttribute[kind]];
+  if (hasUnknown(isObject(given) ? [given.number, given.state] : given))
     return `${field} is unknown until apply. Set its number and state to values that the plan knows`;
   const before = stageIn(prior, kind);
   const wanted = stageIn(proposed, kind);
@@ -62,7 +58,7 @@ function whyNot(prior: ObjectValue | null, proposed: ObjectValue, kind: KeyKind)
   return `${field} is ${to === null ? "not set" : formatRotation(to)}, but ${was}. The states must be applied in order; set ${formatRotation(instead)}`;
 }
 
-export function orderProblems(prior: ObjectValue | null, proposed: ObjectValue, kind: KeyKind): readonly Diagnostic[] {
+export function orderProblems(prior: PkiValues | null, proposed: PkiValues, kind: KeyKind): readonly Diagnostic[] {
   const why = whyNot(prior, proposed, kind);
-  return why === null ? [] : [keyRotationRefused(String(proposed.cluster), kind, why, [keyAttribute[kind]])];
+  return why === null ? [] : [keyRotationRefused(decodePki(proposed).cluster, kind, why, [keyAttribute[kind]])];
 }

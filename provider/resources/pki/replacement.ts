@@ -15,8 +15,8 @@ export interface CaHolder {
   readonly running: boolean;
 }
 
-export interface CaGuard {
-  readonly holderOf: (value: ObjectValue) => CaHolder;
+export interface CaGuard<V = ObjectValue> {
+  readonly holderOf: (value: V) => CaHolder;
   /** Whether a cluster's name usually changes together with the resource's address, as it does with a construct's ID. */
   readonly namedByAddress: boolean;
 }
@@ -55,7 +55,7 @@ export function caReplacementRefusal(cluster: string, cause: string, path?: Diag
   ];
 }
 
-function causeOf(old: Sighting, fresh: Sighting, { namedByAddress }: CaGuard): string | null {
+function causeOf(old: Sighting, fresh: Sighting, { namedByAddress }: Pick<CaGuard, "namedByAddress">): string | null {
   const sameType = old.type === fresh.type;
   const sameName = old.cluster === fresh.cluster;
   const samePlace = old.place === null || fresh.place === null || old.place === fresh.place;
@@ -74,9 +74,9 @@ function causeOf(old: Sighting, fresh: Sighting, { namedByAddress }: CaGuard): s
 }
 
 /** Adds the check to a resource. */
-export function guardCas(resource: Resource, guard: CaGuard): Resource {
+export function guardCas<V>(resource: Resource<V>, guard: CaGuard<V>): Resource<V> {
   const sightings = (context: Context): Sightings => context.once<Sightings>(sightingsKey, () => ({ existing: new Map(), created: [] }));
-  const sighting = (value: ObjectValue, deleted: boolean): Sighting => ({ ...guard.holderOf(value), type: resource.name, deleted });
+  const sighting = (value: V, deleted: boolean): Sighting => ({ ...guard.holderOf(value), type: resource.name, deleted });
 
   function refusal(olds: Iterable<Sighting>, created: readonly Sighting[]): readonly Diagnostic[] {
     return [...olds].flatMap((old) => {
@@ -86,7 +86,7 @@ export function guardCas(resource: Resource, guard: CaGuard): Resource {
     });
   }
 
-  function noteExisting(state: ObjectValue, deleted: boolean, context: Context): readonly Diagnostic[] {
+  function noteExisting(state: V, deleted: boolean, context: Context): readonly Diagnostic[] {
     const { existing, created } = sightings(context);
     const seen = sighting(state, deleted);
     const key = JSON.stringify([seen.type, seen.cluster, seen.place]);
@@ -97,7 +97,7 @@ export function guardCas(resource: Resource, guard: CaGuard): Resource {
     return old.deleted ? refusal([old], created) : [];
   }
 
-  function noteCreated(proposed: ObjectValue, context: Context): readonly Diagnostic[] {
+  function noteCreated(proposed: V, context: Context): readonly Diagnostic[] {
     const fresh = sighting(proposed, false);
     const { existing, created } = sightings(context);
     created.push(fresh);

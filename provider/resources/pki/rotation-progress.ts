@@ -6,9 +6,9 @@ import type { Rotation } from "../../clients/pki/rotation.js";
 import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
 import { oldDocuments, trustLag } from "../../cluster/lifecycle/rollout/trust.js";
 import type { Context, Private } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { accessFrom, isWholeAccess } from "../shared/access.js";
 import { clusterFacts } from "../shared/session.js";
+import type { PkiValues } from "./schema.js";
+import { clusterAccess } from "./schema.js";
 
 export interface TrustSeen {
   /** Why the cluster could not be read; null if the API server responded. */
@@ -31,9 +31,11 @@ export function behindIn(seen: TrustSeen | null, { number, state }: Rotation): r
 }
 
 /** Reads the cluster only during a rotation, and shares the result with the other resources in this process. */
-export async function readTrust(state: ObjectValue, rotation: Rotation | null, context: Context): Promise<Private> {
-  if (rotation === null || rotation.state === "retire" || !isWholeAccess(state)) return {};
-  const facts = await clusterFacts(context, accessFrom({ access: state }));
+export async function readTrust(state: PkiValues, rotation: Rotation | null, context: Context): Promise<Private> {
+  if (rotation === null || rotation.state === "retire") return {};
+  const access = clusterAccess(state);
+  if (access === null) return {};
+  const facts = await clusterFacts(context, access);
   const trust: TrustSeen = facts.ok
     ? { unreachable: null, rotation, behind: behindOf(facts.value, rotation), oldDocuments: oldDocuments(facts.value.nodes) }
     : { unreachable: describeFailure(facts.failure), rotation, behind: [], oldDocuments: [] };

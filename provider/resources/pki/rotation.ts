@@ -10,36 +10,14 @@ import {
   nextInstead,
   type Rotation,
   type RotationMaterial,
-  type RotationState,
   rotationSet,
-  rotationStates,
 } from "../../clients/pki/rotation.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Private } from "../../terraform/framework/resource.js";
-import { type ObjectValue, unknown, type Value } from "../../terraform/framework/value.js";
-import { isObject, text } from "../shared/decode.js";
+import { known, unknown } from "../../terraform/framework/value.js";
 import { behindIn, type TrustSeen, trustSeen } from "./rotation-progress.js";
-
-export const rotationOf = (value: Value | undefined): Rotation | null =>
-  isObject(value) ? { number: Number(value.number), state: String(value.state) as RotationState } : null;
-
-export function rotationProblems(given: Value | undefined): readonly Diagnostic[] {
-  if (!isObject(given)) return [];
-  const wrong = (name: string, allowed: string): Diagnostic =>
-    error("invalid-value", `Invalid value for rotation.${name}`, `rotation.${name} is ${JSON.stringify(given[name])}; ${allowed}.`, [
-      "rotation",
-      name,
-    ]);
-  const { number, state } = given;
-  return [
-    ...(typeof number === "number" && !(Number.isInteger(number) && number >= 1 && number <= 1000)
-      ? [wrong("number", "it must be a whole number from 1 to 1000")]
-      : []),
-    ...(typeof state === "string" && !(rotationStates as readonly string[]).includes(state)
-      ? [wrong("state", `it must be one of ${rotationStates.join(", ")}, applied in that order`)]
-      : []),
-  ];
-}
+import type { PkiValues } from "./schema.js";
+import { decodePki } from "./schema.js";
 
 const refused = (cluster: string, why: string): Diagnostic =>
   error("ca-rotation-refused", "Cannot continue the CA rotation", `Cluster ${cluster}: ${why} Nothing was changed.`, ["rotation"]);
@@ -57,9 +35,8 @@ export function newClusterProblem(cluster: string, wanted: Rotation | null): rea
 }
 
 /** Why the rotation cannot move to `wanted` now; empty if it can, or if nothing changes. */
-export function stepProblems(prior: ObjectValue, wanted: Rotation | null, seen: TrustSeen | null): readonly Diagnostic[] {
-  const cluster = text(prior.cluster) ?? "";
-  const before = rotationOf(prior.rotation);
+export function stepProblems(prior: PkiValues, wanted: Rotation | null, seen: TrustSeen | null): readonly Diagnostic[] {
+  const { cluster, rotation: before, generation } = decodePki(prior);
   const instead = nextInstead(before, wanted);
   if (instead !== undefined) {
     const got = wanted === null ? "not set" : formatRotation(wanted);
@@ -77,7 +54,7 @@ export function stepProblems(prior: ObjectValue, wanted: Rotation | null, seen: 
       ),
     ];
   }
-  if (wanted.state === "retire" && Number(prior.generation) !== wanted.number)
+  if (wanted.state === "retire" && generation !== wanted.number)
     return [refused(cluster, `boot documents do not contain the new CAs yet. Apply with ${formatRotation(before as Rotation)} once more.`)];
   const old = wanted.state === "retire" ? (seen?.oldDocuments ?? []) : [];
   if (old.length > 0)
@@ -91,7 +68,7 @@ export function stepProblems(prior: ObjectValue, wanted: Rotation | null, seen: 
 }
 
 type Bundle = Readonly<Record<string, unknown>>;
-const parse = <T>(json: Value | undefined): T => JSON.parse(text(json) ?? "null") as T;
+const parse = <T>(json: PkiValues["bundle"]): T => JSON.parse(known(json) ?? "null") as T;
 
 function withAuthorities(bundle: Bundle, { fresh, number }: RotationMaterial): Bundle {
   const pairs = authorityNames.flatMap((name) => [
@@ -105,29 +82,29 @@ function withAuthorities(bundle: Bundle, { fresh, number }: RotationMaterial): B
  * Boot documents switch to the new CAs once every node uses them, because a machine that trusts only those can then reach every
  * peer. A forecast assumes that this is the case.
  */
-export function documentsGetNewCas(prior: ObjectValue, wanted: Rotation | null, held: Private): boolean {
+export function documentsGetNewCas(prior: PkiValues, wanted: Rotation | null, held: Private): boolean {
   if (wanted?.state !== "promote") return false;
-  return held.foreseen === true || (rotationOf(prior.rotation)?.state === "promote" && behindIn(trustSeen(held), wanted).length === 0);
+  return held.foreseen === true || (decodePki(prior).rotation?.state === "promote" && behindIn(trustSeen(held), wanted).length === 0);
 }
 
 export interface RotatedState {
   /** The attributes that are known at plan time. `bundle` is separate and has no updated leaf lifetime yet. */
-  readonly attributes: ObjectValue;
+  readonly attributes: Partial<PkiValues>;
   readonly bundle: Bundle;
 }
 
 /** The state after moving to `wanted`. Pure, so that plan and update agree. */
-export function rotateState(prior: ObjectValue, wanted: Rotation | null, generation: number): RotatedState {
+export function rotateState(prior: PkiValues, wanted: Rotation | null, generation: number): RotatedState {
   const bundle = parse<Bundle>(prior.bundle);
-  const before = rotationOf(prior.rotation);
+  const before = decodePki(prior).rotation;
   const stays = wanted === null || (before?.number === wanted.number && before.state === wanted.state);
   const next = parse<RotationMaterial | null>(prior.next);
   const documents = next !== null && generation === next.number ? withAuthorities(bundle, next) : bundle;
-  const kept = {
-    ca_bundle: prior.ca_bundle ?? prior.ca_cert ?? null,
+  const kept: Partial<PkiValues> = {
+    ca_bundle: prior.ca_bundle ?? prior.ca_cert,
     generation,
-    next: prior.next ?? null,
-    rotation_set: prior.rotation_set ?? null,
+    next: prior.next,
+    rotation_set: prior.rotation_set,
   };
   if (stays) return { attributes: kept, bundle: documents };
   if (wanted.state === "create") return { attributes: { ...kept, ca_bundle: unknown, next: unknown, rotation_set: unknown }, bundle };
@@ -135,7 +112,7 @@ export function rotateState(prior: ObjectValue, wanted: Rotation | null, generat
   const set = rotationSet(next, wanted.state);
   const { ca, client_ca, etcd_ca, front_proxy_ca } = next.fresh;
   const retired = wanted.state === "retire";
-  const attributes = {
+  const attributes: Partial<PkiValues> = {
     generation,
     ca_cert: ca.cert,
     ca_bundle: set.authorities.ca.trust,
@@ -144,20 +121,20 @@ export function rotateState(prior: ObjectValue, wanted: Rotation | null, generat
     etcd_ca_cert: etcd_ca.cert,
     front_proxy_ca_cert: front_proxy_ca.cert,
     rotation_set: JSON.stringify(set),
-    next: retired ? null : (prior.next ?? null),
+    next: retired ? null : prior.next,
     ...(retired ? { expires_at: new Date(earliestExpiry(authorityNames.map((name) => next.fresh[name].cert))).toISOString() } : {}),
   };
   return { attributes, bundle: documents };
 }
 
 /** Generates the new CAs for the `create` state, at apply time. */
-export function createNewCas(prior: ObjectValue, wanted: Rotation, caHours: number): ObjectValue {
+export function createNewCas(prior: PkiValues, wanted: Rotation, caHours: number): Partial<PkiValues> {
   const bundle = parse<Readonly<Record<string, string>>>(prior.bundle);
   const old: Each<{ cert: string; key: string }> = each((name) => ({
     cert: bundle[`${name}_cert`] ?? "",
     key: bundle[`${name}_key`] ?? "",
   }));
-  const next = createRotationMaterial(text(prior.cluster) ?? "", wanted.number, caHours, old);
+  const next = createRotationMaterial(decodePki(prior).cluster, wanted.number, caHours, old);
   const set = rotationSet(next, "create");
   return { ca_bundle: set.authorities.ca.trust, next: JSON.stringify(next), rotation_set: JSON.stringify(set) };
 }

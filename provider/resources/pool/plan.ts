@@ -6,10 +6,12 @@ import { generationIn } from "../../cluster/lifecycle/boot/document.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import { equalValues } from "../../terraform/framework/equal.js";
 import type { PlanRequest, PlanResponse } from "../../terraform/framework/resource.js";
-import { hasUnknown, isUnknown, type ObjectValue, unknown } from "../../terraform/framework/value.js";
-import { describePool, specOf } from "../boot/render.js";
-import { texts } from "../shared/decode.js";
+import { hasUnknown, isUnknown, known, unknown } from "../../terraform/framework/value.js";
+import { describePool } from "../boot/render.js";
+import { specOf } from "../boot/schema.js";
 import { bootInputs, releaseOf } from "./input.js";
+import type { Pool } from "./schema.js";
+import { decodePool } from "./schema.js";
 import { machineProblems } from "./validate.js";
 
 export type PoolPrivate = {
@@ -23,36 +25,38 @@ export type PoolPrivate = {
 
 export const elasticMachines = (count: number): string => `${count} elastic ${count === 1 ? "machine" : "machines"}`;
 
-export const waitingWarning = (pool: ObjectValue, { cause, text }: UpdateWait): Diagnostic =>
+export const pendingCount = (pool: Pool): number => decodePool(pool).pending_count ?? 0;
+
+export const waitingWarning = (pool: Pool, { cause, text }: UpdateWait): Diagnostic =>
   warning(
     cause === "window-closed" ? "rollout-outside-window" : "rollout-waiting",
     "Rolling update is pending",
-    `${describePool(pool)}: the update of ${elasticMachines(Number(pool.pending_count))} waits, because ${text}. The manager continues it without another apply.`,
+    `${describePool(pool)}: the update of ${elasticMachines(pendingCount(pool))} waits, because ${text}. The manager continues it without another apply.`,
   );
 
-const observed: ObjectValue = { published: true, machines: unknown, pending: unknown, pending_count: unknown };
+const observed: Partial<Pool> = { published: true, machines: unknown, pending: unknown, pending_count: unknown };
 
-export function planPool({ prior, proposed, private: held }: PlanRequest): PlanResponse {
+export function planPool({ prior, proposed, private: held }: PlanRequest<Pool>): PlanResponse<Pool> {
   if (proposed === null) return { planned: null };
   const refused = prior && retireRefusal(prior, proposed);
   if (refused) return { planned: prior, diagnostics: [refused] };
   if (prior !== null && equalValues(prior, proposed)) {
     const { wait = null } = held as PoolPrivate;
-    const isRolling = Number(prior.pending_count) > 0;
+    const isRolling = pendingCount(prior) > 0;
     if (prior.published !== true || (isRolling && wait === null)) return { planned: { ...prior, ...observed } };
     return { planned: prior, diagnostics: isRolling && wait !== null && wait !== "unread" ? [waitingWarning(prior, wait)] : [] };
   }
-  const isSpecKnown = !hasUnknown(proposed.spec ?? null);
+  const isSpecKnown = !hasUnknown(proposed.spec);
   const id = isSpecKnown ? `${specOf(proposed).cluster}:${specOf(proposed).pool}` : (prior?.id ?? unknown);
   if (prior !== null && equalValues(bootInputs(prior), bootInputs(proposed)))
-    return { planned: { ...proposed, ...observed, id, release: prior.release ?? null, boot_template: prior.boot_template ?? null } };
+    return { planned: { ...proposed, ...observed, id, release: prior.release, boot_template: prior.boot_template } };
   const release = isSpecKnown && !isUnknown(proposed.pki) ? releaseOf(proposed) : unknown;
-  const planned = { ...proposed, ...observed, id, release, boot_template: unknown };
+  const planned: Pool = { ...proposed, ...observed, id, release, boot_template: unknown };
   if (prior !== null && id !== prior.id) return { planned, replace: ["spec"] };
-  const count = texts(prior?.machines).length;
+  const count = prior ? decodePool(prior).machines.length : 0;
   const rolls = prior !== null && count > 0 && typeof release === "string" && release !== prior.release;
   const detail = (): string =>
-    `${describePool(proposed)}: machine revision ${prior?.release} → ${String(release)} replaces ${elasticMachines(count)}.`;
+    `${describePool(proposed)}: machine revision ${prior?.release} → ${known(release)} replaces ${elasticMachines(count)}.`;
   return {
     planned,
     diagnostics: [
@@ -63,10 +67,10 @@ export function planPool({ prior, proposed, private: held }: PlanRequest): PlanR
 }
 
 /** A machine of an older revision may have only the old CAs, and could not rejoin. So may those that the pool would create. */
-function retireRefusal(prior: ObjectValue, proposed: ObjectValue): Diagnostic | null {
+function retireRefusal(prior: Pool, proposed: Pool): Diagnostic | null {
   const retired = proposed.retired;
   if (typeof retired !== "number" || retired === prior.retired) return null;
-  if (generationIn(prior.pki) >= retired && Number(prior.pending_count) === 0) return null;
+  if (generationIn(prior.pki) >= retired && pendingCount(prior) === 0) return null;
   return error(
     "ca-rotation-refused",
     "Cannot continue the CA rotation",

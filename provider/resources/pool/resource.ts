@@ -10,23 +10,26 @@ import { type PoolRemovalResult, removePool } from "../../cluster/autoscaling/re
 import { parseStage } from "../../cluster/lifecycle/boot/stage.js";
 import { isClusterReady } from "../../cluster/lifecycle/membership/cluster-state.js";
 import type { OperationOptions } from "../../cluster/lifecycle/membership/operation.js";
+import { defineResource } from "../../terraform/framework/define.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, DeleteRequest, Resource, StateResponse } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
-import { describePool, specOf } from "../boot/render.js";
+import { known } from "../../terraform/framework/value.js";
+import { describePool } from "../boot/render.js";
+import { specOf } from "../boot/schema.js";
 import { toDiagnostic } from "../local/session.js";
 import { accessFrom } from "../shared/access.js";
-import { text, timeoutMs } from "../shared/decode.js";
 import { capital, unreachableWarning } from "../shared/messages.js";
 import { isLost, lostVariable } from "../shared/overrides.js";
 import { clusterClient, clusterRunState, operationOptions } from "../shared/session.js";
+import { timeoutMs } from "../shared/timeouts.js";
 import type { CloudOf } from "./cloud.js";
-import { bootOf, cloudAccessOf, documentOf, drainTimeoutSecOf, releaseOf, renderBootTemplate } from "./input.js";
-import { elasticMachines, type PoolPrivate, planPool, waitingWarning } from "./plan.js";
-import { poolSchema, poolTimeouts } from "./schema.js";
+import { bootOf, cloudAccessOf, documentOf, releaseOf, renderBootTemplate } from "./input.js";
+import { elasticMachines, type PoolPrivate, pendingCount, planPool, waitingWarning } from "./plan.js";
+import type { Pool } from "./schema.js";
+import { decodePool, poolSchema } from "./schema.js";
 import { validatePool } from "./validate.js";
 
-function observedOf(found: PoolState | undefined): ObjectValue {
+function observedOf(found: PoolState | undefined): Partial<Pool> {
   const { outdated = 0, pool } = found ?? {};
   return {
     machines: (pool?.ledger.machines ?? []).flatMap((machine) => (machine.failure ? [] : (nodeNameOf(machine) ?? []))).sort(),
@@ -35,11 +38,11 @@ function observedOf(found: PoolState | undefined): ObjectValue {
   };
 }
 
-const optionsFor = (pool: ObjectValue, verb: keyof typeof poolTimeouts, context: Context): OperationOptions =>
-  operationOptions(context, timeoutMs(pool, verb, poolTimeouts[verb]), { cluster: specOf(pool).cluster });
+const optionsFor = (pool: Pool, verb: "create" | "update" | "delete", context: Context): OperationOptions =>
+  operationOptions(context, timeoutMs(decodePool(pool), verb), { cluster: specOf(pool).cluster });
 
 /** Turns an error of the Docker Engine into a diagnostic, with `kept` as the state. */
-async function guarded(pool: ObjectValue, kept: ObjectValue | null, work: () => Promise<StateResponse>): Promise<StateResponse> {
+async function guarded(pool: Pool, kept: Pool | null, work: () => Promise<StateResponse<Pool>>): Promise<StateResponse<Pool>> {
   try {
     return await work();
   } catch (cause) {
@@ -48,13 +51,17 @@ async function guarded(pool: ObjectValue, kept: ObjectValue | null, work: () => 
   }
 }
 
-async function write({ prior, planned, private: held }: ApplyRequest, context: Context, cloudOf: CloudOf): Promise<StateResponse> {
+async function write(
+  { prior, planned, private: held }: ApplyRequest<Pool>,
+  context: Context,
+  cloudOf: CloudOf,
+): Promise<StateResponse<Pool>> {
   const { cluster, pool: group } = specOf(planned);
-  const state = {
+  const state: Pool = {
     ...planned,
     id: `${cluster}:${group}`,
-    release: text(planned.release) ?? releaseOf(planned),
-    boot_template: text(planned.boot_template) ?? renderBootTemplate(planned),
+    release: known(planned.release) ?? releaseOf(planned),
+    boot_template: known(planned.boot_template) ?? renderBootTemplate(planned),
   };
   const document = documentOf(state);
   const digest = documentDigest(document);
@@ -89,14 +96,14 @@ async function write({ prior, planned, private: held }: ApplyRequest, context: C
   return { state: after, private: { digest, wait } satisfies PoolPrivate, diagnostics };
 }
 
-const stillRollingWarning = (pool: ObjectValue): Diagnostic =>
+const stillRollingWarning = (pool: Pool): Diagnostic =>
   warning(
     "rollout-waiting",
     "Rolling update is pending",
-    `${describePool(pool)}: this apply stopped waiting with ${elasticMachines(Number(pool.pending_count))} left. The manager continues the update without another apply.`,
+    `${describePool(pool)}: this apply stopped waiting with ${elasticMachines(pendingCount(pool))} left. The manager continues the update without another apply.`,
   );
 
-async function remove({ prior, private: held }: DeleteRequest, context: Context, cloudOf: CloudOf): Promise<StateResponse> {
+async function remove({ prior, private: held }: DeleteRequest<Pool>, context: Context, cloudOf: CloudOf): Promise<StateResponse<Pool>> {
   const { pool: group, name } = specOf(prior);
   const shared = clusterRunState(context, accessFrom(prior));
   shared.forgetPool(group);
@@ -112,7 +119,7 @@ async function remove({ prior, private: held }: DeleteRequest, context: Context,
     client: clusterClient(context, accessFrom(prior)),
     cloud: machines,
     group,
-    drainTimeoutMs: drainTimeoutSecOf(prior) * 1000,
+    drainTimeoutMs: decodePool(prior).drain_timeout_sec * 1000,
     withoutApi: shared.isTornDown || isLost(name) || (await wasNeverUsed()),
   });
   if (!result.removed) return { state: prior, diagnostics: [removalError(prior, result)] };
@@ -120,7 +127,7 @@ async function remove({ prior, private: held }: DeleteRequest, context: Context,
   return { state: null };
 }
 
-function removalError(pool: ObjectValue, { step, why }: Extract<PoolRemovalResult, { removed: false }>): Diagnostic {
+function removalError(pool: Pool, { step, why }: Extract<PoolRemovalResult, { removed: false }>): Diagnostic {
   const { pool: group, name, cluster } = specOf(pool);
   const advice = {
     api: `Without the API, its nodes cannot be drained. Apply again when the API is back. If the cluster is lost for good, set ${lostVariable}=${name} to delete the machines without a drain.`,
@@ -131,32 +138,33 @@ function removalError(pool: ObjectValue, { step, why }: Extract<PoolRemovalResul
   return error(code, `Cannot delete the elastic machines of node group ${group}`, `${capital(why)}. ${advice}`);
 }
 
-export const machinePool = (cloudOf: CloudOf): Resource => ({
-  name: "honest_machine_pool",
-  schema: poolSchema,
-  importRefused: "Declare the resource and apply: it takes over the pool that the cluster has, with its machines.",
+export const machinePool = (cloudOf: CloudOf): Resource =>
+  defineResource({
+    name: "honest_machine_pool",
+    schema: poolSchema,
+    importRefused: "Declare the resource and apply: it takes over the pool that the cluster has, with its machines.",
 
-  validate: async ({ config }) => validatePool(config),
-  plan: async (request) => planPool(request),
-  create: (request, context) => guarded(request.planned, null, () => write(request, context, cloudOf)),
-  update: (request, context) => guarded(request.planned, request.prior, () => write(request, context, cloudOf)),
-  delete: (request, context) => guarded(request.prior, request.prior, () => remove(request, context, cloudOf)),
+    validate: async ({ config }) => validatePool(config),
+    plan: async (request) => planPool(request),
+    create: (request, context) => guarded(request.planned, null, () => write(request, context, cloudOf)),
+    update: (request, context) => guarded(request.planned, request.prior, () => write(request, context, cloudOf)),
+    delete: (request, context) => guarded(request.prior, request.prior, () => remove(request, context, cloudOf)),
 
-  async read({ state, private: held }, context) {
-    const { digest, deferred } = held as PoolPrivate;
-    const access = accessFrom(state);
-    const found = await readPoolState(clusterClient(context, access), specOf(state).pool, context.signal);
-    if (!found.ok)
+    async read({ state, private: held }, context) {
+      const { digest, deferred } = held as PoolPrivate;
+      const access = accessFrom(state);
+      const found = await readPoolState(clusterClient(context, access), specOf(state).pool, context.signal);
+      if (!found.ok)
+        return {
+          state: deferred ? { ...state, published: false } : state,
+          private: { ...held, wait: "unread" },
+          diagnostics: [unreachableWarning(specOf(state).cluster, access.endpoint, found.failure)],
+        };
+      const { pool, wait = null } = found.value ?? {};
+      const published = pool !== undefined && !pool.closed && documentDigest(pool.document) === digest;
       return {
-        state: deferred ? { ...state, published: false } : state,
-        private: { ...held, wait: "unread" },
-        diagnostics: [unreachableWarning(specOf(state).cluster, access.endpoint, found.failure)],
+        state: { ...state, ...observedOf(found.value), published },
+        private: { digest, wait, ...(deferred && !pool ? { deferred } : {}) },
       };
-    const { pool, wait = null } = found.value ?? {};
-    const published = pool !== undefined && !pool.closed && documentDigest(pool.document) === digest;
-    return {
-      state: { ...state, ...observedOf(found.value), published },
-      private: { digest, wait, ...(deferred && !pool ? { deferred } : {}) },
-    };
-  },
-});
+    },
+  });

@@ -1,19 +1,19 @@
 // The attributes of honest_shard that configure its meter and its prices.
 import { auditBucketProblems } from "../../../constructs/spec/rules/audit.js";
 import { UserError } from "../../base/user-error.js";
-import { pricingIn } from "../../cluster/hosted/usage/attributes.js";
 import type { hostedMeters } from "../../fleet/billing/hosted.js";
 import { parsePricing } from "../../fleet/billing/prices.js";
+import { decoder } from "../../terraform/framework/decode.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
-import type { Attribute } from "../../terraform/framework/schema.js";
-import { hasUnknown, type ObjectValue } from "../../terraform/framework/value.js";
-import { isObject } from "../shared/decode.js";
+import type { Attributes } from "../../terraform/framework/schema.js";
+import type { Values } from "../../terraform/framework/typed.js";
+import { hasUnknown } from "../../terraform/framework/value.js";
 import { asDiagnostic } from "../shared/messages.js";
 
-const required = (description: string): Attribute => ({ type: "string", required: true, description });
-const optional = (description: string): Attribute => ({ type: "string", optional: true, description });
+const required = (description: string) => ({ type: "string", required: true, description }) as const;
+const optional = (description: string) => ({ type: "string", optional: true, description }) as const;
 
-const prices: Readonly<Record<(typeof hostedMeters)[keyof typeof hostedMeters]["id"], Attribute>> = {
+const prices: Readonly<Record<(typeof hostedMeters)[keyof typeof hostedMeters]["id"], ReturnType<typeof required>>> = {
   base_hour: required("Price of one cluster for one hour."),
   cpu_core_hour: required("Price of one hour of CPU time used."),
   memory_gib_hour: required("Price of 1 GiB of working set for one hour."),
@@ -21,7 +21,7 @@ const prices: Readonly<Record<(typeof hostedMeters)[keyof typeof hostedMeters]["
   dedicated_member_hour: required("Price of one dedicated control plane machine for one hour. It sets the monthly cap."),
 };
 
-export const meteringAttributes: Readonly<Record<string, Attribute>> = {
+export const meteringAttributes = {
   pricing: {
     optional: true,
     description:
@@ -62,12 +62,15 @@ export const meteringAttributes: Readonly<Record<string, Attribute>> = {
       },
     },
   },
-};
+} as const satisfies Attributes;
 
-function pricingProblems(config: ObjectValue): readonly Diagnostic[] {
-  if (hasUnknown(config.pricing ?? null)) return [];
+type Metering = Values<typeof meteringAttributes>;
+const decode = decoder(meteringAttributes);
+
+function pricingProblems(config: Metering): readonly Diagnostic[] {
+  if (hasUnknown(config.pricing)) return [];
   try {
-    parsePricing(pricingIn(config));
+    parsePricing(decode(config).pricing);
     return [];
   } catch (cause) {
     if (!(cause instanceof UserError)) throw cause;
@@ -75,9 +78,8 @@ function pricingProblems(config: ObjectValue): readonly Diagnostic[] {
   }
 }
 
-export function meteringProblems(config: ObjectValue): readonly Diagnostic[] {
-  const target = config.backup_target;
-  const s3 = isObject(target) && isObject(target.s3) && !hasUnknown(target) ? target.s3 : undefined;
-  const ofBucket = s3 ? auditBucketProblems({ ...s3, endpoint: String(s3.endpoint) }, ["backup_target", "s3"]).map(asDiagnostic) : [];
+export function meteringProblems(config: Metering): readonly Diagnostic[] {
+  const s3 = hasUnknown(config.backup_target) ? undefined : decode(config).backup_target?.s3;
+  const ofBucket = s3 ? auditBucketProblems(s3, ["backup_target", "s3"]).map(asDiagnostic) : [];
   return [...pricingProblems(config), ...ofBucket];
 }

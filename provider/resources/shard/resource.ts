@@ -12,29 +12,31 @@ import { readApiPort, shardObjects, storageProblem } from "../../cluster/hosted/
 import { targetIn } from "../../cluster/hosted/usage/attributes.js";
 import { isMeterCurrent, meterObjects, removeMeter } from "../../cluster/hosted/usage/deploy.js";
 import { waitOptions } from "../../cluster/lifecycle/membership/operation.js";
+import { defineResource } from "../../terraform/framework/define.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, Resource, StateResponse } from "../../terraform/framework/resource.js";
-import { type ObjectValue, unknown } from "../../terraform/framework/value.js";
+import { known, unknown } from "../../terraform/framework/value.js";
 import { version } from "../../version.js";
 import { accessFrom } from "../shared/access.js";
-import { badTimeouts, isObject, text, texts, timeoutMs } from "../shared/decode.js";
-import { badTimeout, capital } from "../shared/messages.js";
+import { capital } from "../shared/messages.js";
 import { isLost, lostVariable } from "../shared/overrides.js";
 import { programText } from "../shared/programs.js";
 import { clusterClient, operationOptions } from "../shared/session.js";
+import { timeoutMs } from "../shared/timeouts.js";
 import { managementUnreadable, newerShardError } from "./messages.js";
 import { meteringProblems } from "./metering.js";
-import { settingsOf, shardSchema, shardTimeouts } from "./schema.js";
+import type { Shard } from "./schema.js";
+import { decodeShard, settingsOf, shardSchema } from "./schema.js";
 import { changingShards, type Host, tenantsRefusal } from "./tenants.js";
 
-const hostOf = (shard: ObjectValue): Host => ({
+const hostOf = (shard: Shard): Host => ({
   access: accessFrom(shard),
-  shard: String(shard.name),
-  knownShards: [String(shard.name)],
+  shard: decodeShard(shard).name,
+  knownShards: [decodeShard(shard).name],
   subject: `Shard ${shard.name}`,
 });
 
-const withOutputs = (shard: ObjectValue): ObjectValue => ({
+const withOutputs = (shard: Shard): Shard => ({
   ...shard,
   id: shard.name ?? unknown,
   platform_version: version,
@@ -42,12 +44,12 @@ const withOutputs = (shard: ObjectValue): ObjectValue => ({
   handle: { name: shard.name ?? unknown, access: shard.access ?? unknown, gateway: shard.gateway ?? unknown },
 });
 
-const failedError = (shard: ObjectValue, verb: string, failure: Failure): Diagnostic =>
+const failedError = (shard: Shard, verb: string, failure: Failure): Diagnostic =>
   error("shard-failed", `Cannot ${verb} shard ${shard.name}`, `${capital(describeFailure(failure))}. The next run continues from here.`);
 
-async function apply({ prior, planned }: ApplyRequest, context: Context, verb: "create" | "update"): Promise<StateResponse> {
+async function apply({ prior, planned }: ApplyRequest<Shard>, context: Context, verb: "create" | "update"): Promise<StateResponse<Shard>> {
   const client = clusterClient(context, accessFrom(planned));
-  const name = String(planned.name);
+  const name = decodeShard(planned).name;
   const call = { signal: context.signal };
   const attempt = async (): Promise<Outcome<PollResult<readonly Diagnostic[]>>> => {
     const [stored, port] = await Promise.all([readShard(client, name, call), readApiPort(client, call)]);
@@ -68,30 +70,30 @@ async function apply({ prior, planned }: ApplyRequest, context: Context, verb: "
     const detail = `${capital(storage.value)}, so no member can start. Set storage_class, or cloud_integration.volumes on the management cluster.`;
     return ok(done([warning("shard-no-storage", `Shard ${name} has no storage`, detail, ["storage_class"])]));
   };
-  const options = operationOptions(context, timeoutMs(planned, verb, shardTimeouts[verb]), { shard: name });
+  const options = operationOptions(context, timeoutMs(decodeShard(planned), verb), { shard: name });
   const applied = await poll(attempt, waitOptions(options, `applying shard ${name}`));
   if (!applied.ok) return { state: prior, diagnostics: [failedError(planned, verb, applied.failure)] };
   return { state: applied.value.some(({ severity }) => severity === "error") ? prior : withOutputs(planned), diagnostics: applied.value };
 }
 
-export const honestShard: Resource = {
+export const honestShard: Resource = defineResource({
   name: "honest_shard",
   schema: shardSchema,
 
   async validate({ config }) {
-    const gateway = isObject(config.gateway) ? config.gateway : {};
+    const { gateway, capacity, versions, egress_cidrs } = decodeShard(config);
     const problems = shardProblems({
-      name: text(config.name),
-      gateway: { addresses: texts(gateway.addresses), cidr: text(gateway.cidr) },
-      capacity: typeof config.capacity === "number" ? config.capacity : null,
-      state: text(config.state),
-      versions: texts(config.versions),
-      egress_cidrs: texts(config.egress_cidrs),
+      name: known(config.name),
+      gateway: { addresses: gateway.addresses, cidr: known(known(config.gateway)?.cidr) },
+      capacity,
+      // Its choices are declared.
+      state: null,
+      versions,
+      egress_cidrs,
     });
     return [
       ...problems.map((one) => error("invalid-value", `Invalid value for ${one.path[0]}`, `${wordProblem(one)}.`, one.path.slice(0, 1))),
       ...meteringProblems(config),
-      ...badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
     ];
   },
 
@@ -99,11 +101,11 @@ export const honestShard: Resource = {
     const leaves = prior !== null && (proposed === null || proposed.name !== prior.name);
     const diagnostics = leaves ? await tenantsRefusal(hostOf(prior), "plan", context) : [];
     if (proposed === null) return { planned: null, diagnostics };
-    const written = text(prior?.platform_version);
-    if (written !== null && isNewerKit(written, version))
-      return { planned: prior, diagnostics: [newerShardError(String(prior?.name), written)] };
+    const written = known(prior?.platform_version);
+    if (prior !== null && written !== null && isNewerKit(written, version))
+      return { planned: prior, diagnostics: [newerShardError(decodeShard(prior).name, written)] };
     const planned = withOutputs(proposed);
-    if (prior === null || proposed !== prior || prior.in_sync !== true) changingShards(context).add(String(text(proposed.name)));
+    if (prior === null || proposed !== prior || prior.in_sync !== true) changingShards(context).add(decodeShard(proposed).name);
     return { planned, diagnostics };
   },
 
@@ -112,7 +114,7 @@ export const honestShard: Resource = {
 
   async read({ state }, context) {
     const access = accessFrom(state);
-    const name = String(state.name);
+    const name = decodeShard(state).name;
     const client = clusterClient(context, access);
     const call = { signal: context.signal, timeoutMs: 5_000 };
     const stored = await readShard(client, name, call);
@@ -125,23 +127,19 @@ export const honestShard: Resource = {
     if (!marked.ok) return { state, diagnostics: [managementUnreadable(name, access.endpoint, marked.failure)] };
     const inSync =
       meter.value && marked.value && found !== undefined && canonicalJson(found) === canonicalJson(settingsOf(state, found.api_port));
-    return { state: { ...state, in_sync: inSync, platform_version: found?.kit_version ?? state.platform_version ?? null } };
+    return { state: { ...state, in_sync: inSync, platform_version: found?.kit_version ?? state.platform_version } };
   },
 
   async delete({ prior }, context) {
     const client = clusterClient(context, accessFrom(prior));
-    const name = String(prior.name);
+    const name = decodeShard(prior).name;
     const refused = await tenantsRefusal(hostOf(prior), "apply", context);
     if (refused.length > 0) return { state: prior, diagnostics: refused };
     if (isLost(name)) {
       const detail = `${lostVariable} declared it lost, so its objects in the management cluster were not deleted.`;
       return { state: null, diagnostics: [warning("shard-left", `Shard ${name} was not removed`, detail)] };
     }
-    const removed = await removeMeter(
-      client,
-      name,
-      operationOptions(context, timeoutMs(prior, "delete", shardTimeouts.delete), { shard: name }),
-    );
+    const removed = await removeMeter(client, name, operationOptions(context, timeoutMs(decodeShard(prior), "delete"), { shard: name }));
     if (!removed.ok) return { state: prior, diagnostics: [failedError(prior, "delete", removed.failure)] };
     for (const key of shardObjects(settingsOf(prior, 0)).map(keyOf).toReversed()) {
       const deleted = await client.delete(key, { signal: context.signal });
@@ -152,4 +150,4 @@ export const honestShard: Resource = {
   },
 
   importRefused: "Apply the configuration instead: honest_shard takes over an existing shard of its name, with its clusters.",
-};
+});

@@ -7,7 +7,8 @@ import { record } from "../../cluster/lifecycle/facts/node-status.js";
 import { list } from "../../cluster/lifecycle/rollout/name-list.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { Context, Private } from "../../terraform/framework/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
+import type { Value } from "../../terraform/framework/value.js";
+import type { AccessValue } from "../shared/access.js";
 import { accessFrom } from "../shared/access.js";
 import { capital } from "../shared/messages.js";
 import { isLost, lostVariable } from "../shared/overrides.js";
@@ -36,7 +37,7 @@ export function seenShards(from: unknown): Private {
 }
 
 /** A cluster as the host of all its shards, from its honest_barrier and that resource's private state. */
-export const managementOf = (barrier: ObjectValue, seen: unknown): Host => ({
+export const managementOf = (barrier: { readonly cluster: Value; readonly access: AccessValue }, seen: unknown): Host => ({
   access: accessFrom(barrier),
   shard: null,
   knownShards: (seenShards(seen).shards ?? []) as readonly string[],

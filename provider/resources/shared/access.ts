@@ -1,13 +1,20 @@
 // The `access` attribute, shared by all resources that call the Kubernetes API.
 
 import { canonicalCertificates, canonicalPrivateKey } from "../../../constructs/spec/content/pem.js";
+import { baseUrl, hostName } from "../../../constructs/spec/spellings.js";
 import type { Access } from "../../clients/kube/access.js";
-import type { Attribute } from "../../terraform/framework/schema.js";
-import type { ObjectValue, Value } from "../../terraform/framework/value.js";
-import { isObject, text } from "./decode.js";
+import { decodeValue } from "../../terraform/framework/decode.js";
+import type { Attribute, Attributes } from "../../terraform/framework/schema.js";
+import type { ValueOf } from "../../terraform/framework/typed.js";
+import { isObject, known } from "../../terraform/framework/value.js";
 
-export const accessAttributes: Readonly<Record<string, Attribute>> = {
-  endpoint: { type: "string", required: true, description: "URL at which the machine that runs Terraform reaches the Kubernetes API." },
+export const accessAttributes = {
+  endpoint: {
+    type: "string",
+    required: true,
+    spelling: baseUrl,
+    description: "URL at which the machine that runs Terraform reaches the Kubernetes API.",
+  },
   ca_bundle: {
     type: "string",
     required: true,
@@ -24,31 +31,33 @@ export const accessAttributes: Readonly<Record<string, Attribute>> = {
   server_name: {
     type: "string",
     optional: true,
+    spelling: hostName,
     description:
       "TLS server name to verify, for an endpoint that is not in the API server's certificate, such as a public address that the cloud assigns. Defaults to the endpoint's host.",
   },
-};
+} as const satisfies Attributes;
 
-export const accessAttribute: Attribute = {
+export const accessAttribute = {
   nested: { mode: "single", attributes: accessAttributes },
   required: true,
   sensitive: true,
   description:
     "How to reach the cluster. Client certificates are issued from it for each run and never stored. A change takes effect in place.",
-};
+} as const satisfies Attribute;
+
+export type AccessValue = ValueOf<typeof accessAttribute>;
 
 /** False while a required value is still unknown, so the API cannot be called yet. */
-export const isWholeAccess = (access: Value | undefined): boolean =>
+export const isWholeAccess = (access: AccessValue): boolean =>
   isObject(access) &&
-  Object.entries(accessAttributes).every(([name, { required }]) => required !== true || typeof access[name] === "string");
+  [access.endpoint, access.ca_bundle, access.client_ca_cert, access.client_ca_key].every((part) => known(part) !== null);
 
-export function accessFrom(value: ObjectValue): Access {
-  const access = value.access as ObjectValue;
+export function accessFrom(value: { readonly access: AccessValue }): Access {
+  const access = decodeValue(accessAttribute, value.access);
   return {
-    endpoint: String(access.endpoint),
-    ca_bundle: canonicalCertificates(String(access.ca_bundle)),
-    client_ca_cert: canonicalCertificates(String(access.client_ca_cert)),
-    client_ca_key: canonicalPrivateKey(String(access.client_ca_key)),
-    server_name: text(access.server_name),
+    ...access,
+    ca_bundle: canonicalCertificates(access.ca_bundle),
+    client_ca_cert: canonicalCertificates(access.client_ca_cert),
+    client_ca_key: canonicalPrivateKey(access.client_ca_key),
   };
 }

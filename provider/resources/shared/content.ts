@@ -7,7 +7,7 @@ import { wordProblem } from "../../../constructs/spec/problem.js";
 import { serverNameFault } from "../../../constructs/spec/rules/content.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
 import type { ObjectValue, Value } from "../../terraform/framework/value.js";
-import { isObject, text, texts } from "./decode.js";
+import { isObject } from "../../terraform/framework/value.js";
 
 type FaultOf = (text: string) => Fault | undefined;
 
@@ -32,7 +32,7 @@ const checks: Readonly<Record<string, FaultOf>> = {
   "window.timezone": (name) => timeZoneFault(name.trim()),
 };
 
-const valueAt = (config: ObjectValue, path: readonly string[]): Value | undefined =>
+const valueAt = (config: Value, path: readonly string[]): Value | undefined =>
   path.reduce((at: Value | undefined, name) => (isObject(at) ? at[name] : undefined), config);
 
 /** Without an attribute path, because Terraform would print the attribute's source, which may be a key. */
@@ -49,16 +49,20 @@ const report = (path: readonly (string | number)[], fault: Fault | undefined): r
 
 /** Unknown values are skipped: Terraform validates again when it knows them. */
 export function contentProblems(config: ObjectValue): readonly Diagnostic[] {
+  const names = valueAt(config, ["spec", "cert_names"]);
   const parts = valueAt(config, ["spec", "user_data_parts"]);
   return [
     ...Object.entries(checks).flatMap(([name, faultOf]) => {
-      const value = text(valueAt(config, name.split(".")));
-      return value === null ? [] : report(name.split("."), faultOf(value));
+      const value = valueAt(config, name.split("."));
+      return typeof value === "string" ? report(name.split("."), faultOf(value)) : [];
     }),
-    ...texts(valueAt(config, ["spec", "cert_names"])).flatMap((name, n) => report(["spec", "cert_names", n], serverNameFault(name))),
+    ...(Array.isArray(names) ? names : []).flatMap((name, n) =>
+      typeof name === "string" ? report(["spec", "cert_names", n], serverNameFault(name)) : [],
+    ),
     ...Object.entries(isObject(parts) ? parts : {}).flatMap(([name, value]) => {
-      const [type, content] = isObject(value) ? [text(value.content_type), text(value.content)] : [null, null];
-      if (type === null || content === null) return [];
+      const type = valueAt(value, ["content_type"]);
+      const content = valueAt(value, ["content"]);
+      if (typeof type !== "string" || typeof content !== "string") return [];
       const part = { content_type: type, content: isTextPart({ content_type: type }) ? canonicalContent(content) : content };
       return report(["spec", "user_data_parts", name, "content"], partFault(part));
     }),

@@ -24,14 +24,6 @@ export const versionRefused = (cluster: string, problem: Problem, path: readonly
     path,
   );
 
-export const badTimeout = (verb: string, got: string): Diagnostic =>
-  error(
-    "invalid-timeout",
-    "Invalid timeout",
-    `timeouts.${verb} is ${JSON.stringify(got)}. Use one or more numbers with a unit (ms, s, m, h, d), such as "20m" or "1h30m".`,
-    ["timeouts", verb],
-  );
-
 export const capital = (sentence: string): string => sentence.charAt(0).toUpperCase() + sentence.slice(1);
 
 /** A problem that a rule of the spec found in an attribute. */
@@ -39,3 +31,7 @@ export function asDiagnostic({ path, message, got, allowed, fix }: Problem): Dia
   const more = [got === undefined ? [] : `Got: ${JSON.stringify(got)}.`, allowed ? `Allowed: ${allowed}.` : [], fix ? `Fix: ${fix}.` : []];
   return error("invalid-value", `Invalid value for ${path.at(-1)}`, [`${path.join(".")} ${message}.`, ...more.flat()].join(" "), path);
 }
+
+/** For a rule that an attribute's declaration cannot express. `problem` continues a sentence that starts with the attribute. */
+export const invalidValue = (path: readonly string[], problem: string): Diagnostic =>
+  error("invalid-value", `Invalid value for ${path.at(-1)}`, `${path.join(".")} ${problem}.`, path);

@@ -8,10 +8,10 @@ import type { Attribute } from "../../terraform/framework/schema.js";
 import type { ObjectValue, Value } from "../../terraform/framework/value.js";
 
 /** Must return the very same object for every part that it does not change. */
-export type Respelling = (value: ObjectValue) => ObjectValue;
+export type Respelling = <V extends ObjectValue>(value: V) => V;
 
-export interface Spellings {
-  readonly canonical: Respelling;
+export interface Spellings<V = ObjectValue> {
+  readonly canonical: (value: V) => V;
   /** Applied after `canonical`, only to compare: for spellings that mean the same but must reach the resource unchanged. */
   readonly comparable?: Respelling;
   /** The resource's validation accepts every spelling, and quotes the user's in its errors. */
@@ -22,7 +22,7 @@ const member = (value: Value, key: string | number): Value =>
   typeof value === "object" && value !== null && Object.hasOwn(value, key) ? (Reflect.get(value, key) as Value) : null;
 
 /** Puts the written spelling back wherever the resource returned the canonical one that it was given. */
-function asWritten(result: Value, canonical: Value, written: Value): Value {
+export function asWritten(result: Value, canonical: Value, written: Value): Value {
   if (canonical === written) return result;
   if (result === canonical) return written;
   return mapMembers(result, (item, key) => asWritten(item as Value, member(canonical, key), member(written, key))) as Value;
@@ -45,17 +45,20 @@ function withPriorSpellings(attributes: Readonly<Record<string, Attribute>>, sid
   }) as Value;
 }
 
-export function respelled(resource: Resource, { canonical, comparable = (value) => value, validatesAsWritten }: Spellings): Resource {
+export function respelled<V extends ObjectValue>(
+  resource: Resource<V>,
+  { canonical, comparable = (value) => value, validatesAsWritten }: Spellings<V>,
+): Resource<V> {
   const { schema, validate, plan, update } = resource;
-  const orNull = (value: ObjectValue | null): ObjectValue | null => value && canonical(value);
+  const orNull = (value: V | null): V | null => value && canonical(value);
 
   /** Calls the resource with the canonical form of `written`, and returns its state in the spelling of `written`. */
-  async function around(written: ObjectValue, call: (given: ObjectValue) => Promise<StateResponse>): Promise<StateResponse> {
+  async function around(written: V, call: (given: V) => Promise<StateResponse<V>>): Promise<StateResponse<V>> {
     const given = canonical(written);
     const response = await call(given);
-    return { ...response, state: asWritten(response.state, given, written) as ObjectValue | null };
+    return { ...response, state: asWritten(response.state, given, written) as V | null };
   }
-  const applying = (apply: Resource["create"]) => (request: ApplyRequest, context: Context) =>
+  const applying = (apply: Resource<V>["create"]) => (request: ApplyRequest<V>, context: Context) =>
     around(request.planned, (planned) =>
       apply({ ...request, planned, prior: orNull(request.prior), config: canonical(request.config) }, context),
     );
@@ -66,13 +69,13 @@ export function respelled(resource: Resource, { canonical, comparable = (value) 
     async plan(request, context) {
       const prior = orNull(request.prior);
       const config = orNull(request.config);
-      const means = (value: ObjectValue | null): Value => value && comparable(value);
+      const means = (value: V | null): Value => value && comparable(value);
       const kept = withPriorSpellings(schema.attributes, [request.config, request.prior, means(config), means(prior)]) as typeof config;
       const given = kept === request.config ? config : orNull(kept);
       const untouched = given === request.config && prior === request.prior;
-      const proposed = untouched ? request.proposed : given && proposePlan(schema, given, prior);
+      const proposed = untouched ? request.proposed : given && (proposePlan(schema, given, prior) as V);
       const response = plan ? await plan({ ...request, prior, config: given, proposed }, context) : { planned: proposed };
-      return { ...response, planned: asWritten(response.planned, given, kept) as ObjectValue | null };
+      return { ...response, planned: asWritten(response.planned, given, kept) as V | null };
     },
     create: applying(resource.create),
     ...(update ? { update: applying(update) } : {}),

@@ -12,21 +12,22 @@ import { nodePortOf, policyObject } from "../../cluster/hosted/shard/slot-object
 import { type Claim, claimFrom, claimKey, listClaims } from "../../cluster/hosted/shard/slots.js";
 import { isInUse, vacateSlot } from "../../cluster/hosted/shard/vacate.js";
 import { waitOptions } from "../../cluster/lifecycle/membership/operation.js";
+import { defineResource } from "../../terraform/framework/define.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, ReadRequest, Resource, StateResponse } from "../../terraform/framework/resource.js";
-import { isUnknown, type ObjectValue, unknown } from "../../terraform/framework/value.js";
+import { isUnknown, known, unknown, unknownAsNull } from "../../terraform/framework/value.js";
 import { version as kitVersion } from "../../version.js";
-import { checkText } from "../local/checks.js";
 import { managementUnreadable, refusalError } from "../shard/messages.js";
 import { changingShards, leavingTenants } from "../shard/tenants.js";
 import { accessFrom, isWholeAccess } from "../shared/access.js";
-import { badTimeouts, text, timeoutMs } from "../shared/decode.js";
-import { badTimeout, capital } from "../shared/messages.js";
+import { capital } from "../shared/messages.js";
 import { isLost, lostVariable } from "../shared/overrides.js";
 import { clusterClient, operationOptions } from "../shared/session.js";
-import { pinnedPorts, portOutputs, shardOutputs, sizeOf, slotSchema, slotTimeouts, tenantOf } from "./schema.js";
+import { timeoutMs } from "../shared/timeouts.js";
+import type { Slot } from "./schema.js";
+import { decodeSlot, pinnedPorts, portOutputs, shardOutputs, slotSchema, tenantOf } from "./schema.js";
 
-const claimOf = (slot: ObjectValue): Claim => ({ ...tenantOf(slot), shard: String(slot.shard), slot: Number(slot.slot) });
+const claimOf = (slot: Slot): Claim => ({ ...tenantOf(slot), shard: decodeSlot(slot).shard, slot: decodeSlot(slot).slot ?? 0 });
 
 /** The network policy is the only object that follows the shard's settings. */
 const policyDigest = (claim: Claim, settings: ShardSettings): string =>
@@ -34,7 +35,7 @@ const policyDigest = (claim: Claim, settings: ShardSettings): string =>
     .update(canonicalJson(policyObject(claim, settings)))
     .digest("hex");
 
-const failedError = (slot: ObjectValue, verb: string, failure: Failure, hint = ""): Diagnostic =>
+const failedError = (slot: Slot, verb: string, failure: Failure, hint = ""): Diagnostic =>
   error(
     "slot-failed",
     `Cannot ${verb} the slot of cluster ${slot.cluster} in shard ${slot.shard}`,
@@ -42,38 +43,37 @@ const failedError = (slot: ObjectValue, verb: string, failure: Failure, hint = "
   );
 
 /** What the shard would refuse, found before any machine is created. The apply checks again, and reports what a plan cannot know. */
-async function plannedRefusal(slot: ObjectValue, context: Context): Promise<readonly Diagnostic[]> {
-  const shard = text(slot.shard);
-  const cluster = text(slot.cluster);
-  const version = text(slot.version);
+async function plannedRefusal(slot: Slot, context: Context): Promise<readonly Diagnostic[]> {
+  const shard = known(slot.shard);
+  const cluster = known(slot.cluster);
+  const version = known(slot.version);
   if (shard === null || cluster === null || version === null || !isWholeAccess(slot.access)) return [];
   if (changingShards(context).has(shard) || leavingTenants(context).size > 0) return [];
   const client = clusterClient(context, accessFrom(slot));
   const call = { signal: context.signal, timeoutMs: 5_000 };
   const [settings, claims] = await Promise.all([readShard(client, shard, call), listClaims(client, shard, call)]);
   if (!settings.ok || !claims.ok) return [];
-  const refusal = refusalOf(settings.value, claims.value, { cluster, version, uid: text(slot.uid), kitVersion });
+  const refusal = refusalOf(settings.value, claims.value, { cluster, version, uid: known(slot.uid), kitVersion });
   // Another stack may create the shard before this plan is applied, and a replaced cluster frees its own name.
   const mayPass = refusal?.kind === "no-shard" || (refusal?.kind === "name-taken" && isUnknown(slot.uid));
   return refusal === null || mayPass ? [] : [refusalError(refusal, shard, cluster, version)];
 }
 
-async function occupy({ prior, planned }: ApplyRequest, context: Context, verb: "create" | "update"): Promise<StateResponse> {
+async function occupy({ prior, planned }: ApplyRequest<Slot>, context: Context, verb: "create" | "update"): Promise<StateResponse<Slot>> {
   const client = clusterClient(context, accessFrom(planned));
   const call = { signal: context.signal };
-  const shard = String(planned.shard);
+  const { shard, size: now } = decodeSlot(planned);
   const tenant = tenantOf(planned);
-  const before = sizeOf(prior ?? planned);
-  const now = sizeOf(planned);
+  const before = decodeSlot(prior ?? planned).size;
   const quotaSize = memberSizes[before].memoryMib > memberSizes[now].memoryMib ? before : now;
-  let held: ObjectValue | null = prior;
-  const attempt = async (): Promise<Outcome<PollResult<StateResponse>>> => {
+  let held: Slot | null = prior;
+  const attempt = async (): Promise<Outcome<PollResult<StateResponse<Slot>>>> => {
     const claimed = await claimSlot(client, shard, tenant, kitVersion, call);
     if (!claimed.ok) return claimed;
     if (claimed.value.refusal)
       return ok(done({ state: prior, diagnostics: [refusalError(claimed.value.refusal, shard, tenant.cluster, tenant.version)] }));
     const { claim, settings } = claimed.value;
-    const placed = {
+    const placed: Slot = {
       ...planned,
       ...(prior ? {} : shardOutputs(settings)),
       id: claim.namespace,
@@ -81,19 +81,19 @@ async function occupy({ prior, planned }: ApplyRequest, context: Context, verb: 
       slot: claim.slot,
     };
     // A failed create keeps its claim in the state, so that a destroy frees it.
-    held ??= Object.fromEntries(Object.entries(placed).map(([name, value]) => [name, isUnknown(value) ? null : value]));
+    held ??= unknownAsNull(placed);
     const ports = await applySlot(client, claim, settings, { quotaSize, pinned: pinnedPorts(planned) }, call);
     if (!ports.ok) return ports;
-    const state = { ...placed, ...portOutputs(claim, claim.portSet, ports.value), in_sync: true };
+    const state: Slot = { ...placed, ...portOutputs(claim, claim.portSet, ports.value), in_sync: true };
     return ok(done({ state, private: { policy: policyDigest(claim, settings) } }));
   };
-  const options = operationOptions(context, timeoutMs(planned, verb, slotTimeouts[verb]), { cluster: tenant.cluster });
+  const options = operationOptions(context, timeoutMs(decodeSlot(planned), verb), { cluster: tenant.cluster });
   const result = await poll(attempt, waitOptions(options, `claiming a slot in shard ${shard}`));
   return result.ok ? result.value : { state: held, diagnostics: [failedError(planned, verb, result.failure)] };
 }
 
 /** A slot is never reported as deleted: creating it again would start a new, empty cluster in the old one's place. */
-async function read({ state, private: seen }: ReadRequest, context: Context): Promise<StateResponse> {
+async function read({ state, private: seen }: ReadRequest<Slot>, context: Context): Promise<StateResponse<Slot>> {
   const access = accessFrom(state);
   const claim = claimOf(state);
   const client = clusterClient(context, access);
@@ -124,32 +124,27 @@ async function read({ state, private: seen }: ReadRequest, context: Context): Pr
   return { state: { ...state, ...shardOutputs(settings.value), in_sync: inSync }, private: seen };
 }
 
-export const honestHostedSlot: Resource = {
+export const honestHostedSlot: Resource = defineResource({
   name: "honest_hosted_slot",
   schema: slotSchema,
 
-  validate: async ({ config }) => [
-    ...checkText(config, "size", '"small", "medium" or "large"', (size) => Object.hasOwn(memberSizes, size)),
-    ...badTimeouts(config).map(({ verb, got }) => badTimeout(verb, got)),
-  ],
-
   async plan({ prior, proposed, private: seen }, context) {
     if (proposed === null) {
-      leavingTenants(context).add(String(prior?.cluster));
+      if (prior) leavingTenants(context).add(decodeSlot(prior).cluster);
       return { planned: null, private: { ...seen, how: "leave" } };
     }
     if (proposed === prior && prior.in_sync === true) return { planned: prior, private: seen };
     const diagnostics = await plannedRefusal(proposed, context);
-    const shard = text(proposed.shard);
-    const cluster = text(proposed.cluster);
+    const shard = known(proposed.shard);
+    const cluster = known(proposed.cluster);
     const namespace = shard === null || cluster === null ? null : hostedNamespace(shard, cluster);
-    const named = { ...proposed, ...(namespace === null ? {} : { id: namespace, namespace }) };
+    const named: Slot = { ...proposed, ...(namespace === null ? {} : { id: namespace, namespace }) };
     if (prior === null) return { planned: named, diagnostics };
     // The load balancer and the members depend on these, and must not see them as unknown in every change.
     const { storage_class = null, node_selector = null, priority_class = null } = prior;
     const ports = portOutputs(tenantOf(proposed), tenantOf(prior).portSet, pinnedPorts(prior));
     // A lost claim is taken again, possibly with another number.
-    const slot = prior.in_sync === true ? { slot: prior.slot ?? null } : { slot: unknown };
+    const slot = prior.in_sync === true ? { slot: prior.slot } : { slot: unknown };
     return {
       planned: { ...named, ...slot, ...ports, storage_class, node_selector, priority_class, in_sync: true },
       private: seen,
@@ -175,10 +170,10 @@ export const honestHostedSlot: Resource = {
       if (!used.ok) return { state: prior, diagnostics: [failedError(prior, "replace", used.failure, hint)] };
       if (used.value) return { state: null };
     }
-    const options = operationOptions(context, timeoutMs(prior, "delete", slotTimeouts.delete), { cluster: claim.cluster });
+    const options = operationOptions(context, timeoutMs(decodeSlot(prior), "delete"), { cluster: claim.cluster });
     const freed = await vacateSlot(client, claim, options);
     return freed.ok ? { state: null } : { state: prior, diagnostics: [failedError(prior, "free", freed.failure, hint)] };
   },
 
   importRefused: "Apply the configuration instead: honest_hosted_slot finds the slot that its cluster has claimed.",
-};
+});

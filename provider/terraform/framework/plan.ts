@@ -1,11 +1,10 @@
 // The default plan of a resource: defaults, unknown computed values and replacements. It enforces Terraform's rule for all resources: a
 // planned value equals the configured or the prior value, unless the attribute is computed and not configured.
 import { equalOfType } from "./equal.js";
-import type { Attribute, Schema } from "./schema.js";
+import type { Attribute, Attributes, Schema } from "./schema.js";
 import { attributesType, isComputed, schemaType } from "./types.js";
 import { hasUnknown, isUnknown, type ObjectValue, unknown, type Value } from "./value.js";
 
-type Attributes = Readonly<Record<string, Attribute>>;
 type Key = string | number | null;
 
 const asObject = (value: Value | undefined): ObjectValue | null =>

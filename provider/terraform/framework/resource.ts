@@ -1,5 +1,5 @@
 // The interfaces that provider/resources implements, independent of the wire format. `Private` is the JSON object that Terraform stores
-// next to the state for the provider's own use.
+// next to the state for the provider's own use. `V` is the type of a resource's values, which define.ts infers from its schema.
 import type { Clock } from "../../base/clock.js";
 import type { Diagnostic } from "./diagnostic.js";
 import type { Schema } from "./schema.js";
@@ -33,74 +33,74 @@ export interface Context {
   readonly oncePerWalk?: Context["once"] | undefined;
 }
 
-export interface ValidateRequest {
-  readonly config: ObjectValue;
+export interface ValidateRequest<V = ObjectValue> {
+  readonly config: V;
 }
-export interface PlanRequest {
+export interface PlanRequest<V = ObjectValue> {
   /** null for a create, and for the second call of a replacement. */
-  readonly prior: ObjectValue | null;
+  readonly prior: V | null;
   /** null for a destroy, which is planned because the provider declares plan_destroy. */
-  readonly config: ObjectValue | null;
+  readonly config: V | null;
   /**
    * The default plan to start from: the configuration with defaults. Computed attributes that are not configured have their prior value if
    * nothing changed, and are unknown otherwise.
    */
-  readonly proposed: ObjectValue | null;
+  readonly proposed: V | null;
   readonly private: Private;
 }
-export interface PlanResponse {
-  readonly planned: ObjectValue | null;
+export interface PlanResponse<V = ObjectValue> {
+  readonly planned: V | null;
   /** Top-level attributes that force a replacement, besides those whose schema says change: "replace". */
   readonly replace?: readonly string[];
   /** Passed to apply. Terraform 1.15 and older discard the value from the first of their two plan calls. */
   readonly private?: Private;
   readonly diagnostics?: readonly Diagnostic[];
 }
-export interface ApplyRequest {
-  readonly prior: ObjectValue | null;
-  readonly planned: ObjectValue;
-  readonly config: ObjectValue;
+export interface ApplyRequest<V = ObjectValue> {
+  readonly prior: V | null;
+  readonly planned: V;
+  readonly config: V;
   readonly private: Private;
 }
-export interface DeleteRequest {
-  readonly prior: ObjectValue;
+export interface DeleteRequest<V = ObjectValue> {
+  readonly prior: V;
   readonly private: Private;
 }
-export interface ReadRequest {
-  readonly state: ObjectValue;
+export interface ReadRequest<V = ObjectValue> {
+  readonly state: V;
   readonly private: Private;
 }
 /** `state: null` means "store nothing" after a create and "deleted" after a read. A failed update or delete returns the prior state. */
-export interface StateResponse {
-  readonly state: ObjectValue | null;
+export interface StateResponse<V = ObjectValue> {
+  readonly state: V | null;
   readonly private?: Private;
   readonly diagnostics?: readonly Diagnostic[];
 }
 
-export interface Resource {
+export interface Resource<V = ObjectValue> {
   /** The type name, such as "honest_boot". */
   readonly name: string;
   readonly schema: Schema;
-  validate?(request: ValidateRequest, context: Context): Promise<readonly Diagnostic[]>;
+  validate?(request: ValidateRequest<V>, context: Context): Promise<readonly Diagnostic[]>;
   /** If omitted, the default plan is used. Must return the same result in both of Terraform's plan calls. */
-  plan?(request: PlanRequest, context: Context): Promise<PlanResponse>;
-  create(request: ApplyRequest, context: Context): Promise<StateResponse>;
-  read(request: ReadRequest, context: Context): Promise<StateResponse>;
+  plan?(request: PlanRequest<V>, context: Context): Promise<PlanResponse<V>>;
+  create(request: ApplyRequest<V>, context: Context): Promise<StateResponse<V>>;
+  read(request: ReadRequest<V>, context: Context): Promise<StateResponse<V>>;
   /** Omit if every change replaces the resource. */
-  update?(request: ApplyRequest, context: Context): Promise<StateResponse>;
-  delete(request: DeleteRequest, context: Context): Promise<StateResponse>;
+  update?(request: ApplyRequest<V>, context: Context): Promise<StateResponse<V>>;
+  delete(request: DeleteRequest<V>, context: Context): Promise<StateResponse<V>>;
   /** If omitted, an import fails with the reason in `importRefused`. Terraform calls `read` next. */
-  importState?(id: string, context: Context): Promise<StateResponse>;
+  importState?(id: string, context: Context): Promise<StateResponse<V>>;
   readonly importRefused?: string;
   /** Converts state of an older schema version, given as JSON data. */
   upgrade?(state: ObjectValue, version: number): ObjectValue;
 }
 
-export interface DataSource {
+export interface DataSource<V = ObjectValue> {
   readonly name: string;
   readonly schema: Schema;
-  validate?(request: ValidateRequest, context: Context): Promise<readonly Diagnostic[]>;
-  read(request: { readonly config: ObjectValue }, context: Context): Promise<StateResponse>;
+  validate?(request: ValidateRequest<V>, context: Context): Promise<readonly Diagnostic[]>;
+  read(request: { readonly config: V }, context: Context): Promise<StateResponse<V>>;
 }
 
 /** The data that an ephemeral resource passes between its calls, and when to renew it. */
@@ -111,11 +111,11 @@ export interface Lease {
   readonly diagnostics?: readonly Diagnostic[];
 }
 
-export interface EphemeralResource {
+export interface EphemeralResource<V = ObjectValue> {
   readonly name: string;
   readonly schema: Schema;
-  validate?(request: ValidateRequest, context: Context): Promise<readonly Diagnostic[]>;
-  open(request: { readonly config: ObjectValue }, context: Context): Promise<Lease & { readonly result: ObjectValue | null }>;
+  validate?(request: ValidateRequest<V>, context: Context): Promise<readonly Diagnostic[]>;
+  open(request: { readonly config: V }, context: Context): Promise<Lease & { readonly result: V | null }>;
   /** Cannot change the result that `open` returned. */
   renew?(request: { readonly private: Private }, context: Context): Promise<Lease>;
   /** Terraform 1.11 passes the private data from `open`, even if `renew` changed it. */

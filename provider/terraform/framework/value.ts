@@ -26,6 +26,8 @@ export function hasUnknown(value: Value): boolean {
 }
 
 /** Replaces every unknown value with null. */
+export function unknownAsNull<V extends ObjectValue>(value: V): V;
+export function unknownAsNull(value: Value): Value;
 export function unknownAsNull(value: Value): Value {
   if (isUnknown(value)) return null;
   if (value === null || typeof value !== "object" || value instanceof BigDecimal) return value;
@@ -34,3 +36,11 @@ export function unknownAsNull(value: Value): Value {
   for (const [key, item] of Object.entries(value as ObjectValue)) out[key] = unknownAsNull(item);
   return out;
 }
+
+/** Whether the value is an object or a map. Its members may be unknown. */
+export const isObject = <T extends Value | undefined>(value: T): value is Exclude<Extract<T, ObjectValue>, Unknown | BigDecimal> =>
+  typeof value === "object" && value !== null && !Array.isArray(value) && !isUnknown(value) && !(value instanceof BigDecimal);
+
+/** The value, or null while it is unknown. The members of an object or list may still be unknown. */
+export const known = <T extends Value | undefined>(value: T): Exclude<T, Unknown | undefined> | null =>
+  value === undefined || isUnknown(value) ? null : (value as Exclude<T, Unknown | undefined>);

@@ -1,4 +1,5 @@
 // Cilium's own chart, from its Go module, goes from a fake upstream through a mirror into a real API server. No pod runs there.
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -22,6 +23,7 @@ import { must } from "../../support/addons/cluster.js";
 import { writeCiliumChart } from "../../support/clusters/cilium.js";
 import { planBarrier } from "../../support/fixtures/barrier.js";
 import { testContext } from "../../support/fixtures/context.js";
+import { partial } from "../../support/fixtures/values.js";
 import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";
 
 const { signal } = new AbortController();
@@ -61,7 +63,7 @@ async function apply(config: ObjectValue, reinstall = false): Promise<number> {
   const { planned, diagnostics = [] } = await planBarrier(state, config);
   expect(diagnostics).toEqual([]);
   state = planned;
-  const parts = (await (await coreOf(planned ?? {}, "1.36.3", testContext()))?.parts()) ?? [];
+  const parts = (await (await coreOf(partial(planned ?? {}), "1.36.3", testContext()))?.parts()) ?? [];
   const options = { clock: systemClock, deadline: Date.now() + 120_000, signal, log: () => undefined, reinstall };
   must(await applyParts(api.client, parts, "before-nodes", options));
   must(await removeParts(api.client, parts, options));

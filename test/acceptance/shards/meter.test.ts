@@ -1,4 +1,5 @@
 // The meter with its own ServiceAccount against a real API server and a real S3 server. Only the kubelet and the time are simulated.
+
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
@@ -18,6 +19,7 @@ import { kubeletReader } from "../../../provider/manager/meter/kubelet.js";
 import { Meter } from "../../../provider/manager/meter/meter.js";
 import { settingsOf } from "../../../provider/resources/shard/schema.js";
 import { eventually } from "../../support/clusters/demo-project.js";
+import { partial } from "../../support/fixtures/values.js";
 import { addMembers, addNode, apiServerStatus, bareShardFlags, claim, succeeded, tenantOf } from "../../support/hosted/bare-shard.js";
 import { type FakeKubelet, fakeKubelet } from "../../support/hosted/fake-kubelet.js";
 import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";
@@ -50,7 +52,7 @@ beforeAll(async () => {
   [api, s3] = await Promise.all([startApiServer(bareShardFlags), s3Program(console.log).then(({ path }) => startS3(path))]);
   kubelet = await fakeKubelet(api, () => now);
   const { client } = api;
-  const settings = settingsOf({ name: shard, gateway: { cidr: "10.97.0.0/24" } }, 6443);
+  const settings = settingsOf(partial({ name: shard, gateway: { cidr: "10.97.0.0/24" } }), 6443);
   for (const object of [...shardObjects(settings), ...meterObjects(shard, "", null)]) await succeeded(client.apply(object));
   await addNode(client, "node", { kubeletPort: kubelet.port });
   await claim(client, shard, tenant);

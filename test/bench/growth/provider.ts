@@ -9,11 +9,12 @@ import { honestCluster } from "../../../provider/resources/cluster/resource.js";
 import { createVendorFactory } from "../../../provider/resources/composite/session.js";
 import { nodeInput } from "../../../provider/resources/node/schema.js";
 import { honestNodeGroup } from "../../../provider/resources/node-group/resource.js";
-import { isObject } from "../../../provider/resources/shared/decode.js";
 import type { Context, Provider, Resource } from "../../../provider/terraform/framework/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
+import { isObject } from "../../../provider/terraform/framework/value.js";
 import { kept, settledObject } from "../../support/fakes/providers/from-schema.js";
 import { healthy, nodeFacts } from "../../support/fixtures/facts.js";
+import { partial } from "../../support/fixtures/values.js";
 
 /** By cluster and node name. */
 export type Nodes = Record<string, Record<string, NodeFacts>>;
@@ -39,7 +40,7 @@ function withoutWaiting(resource: Resource, nodes: Nodes): Resource {
   return {
     ...resource,
     async create({ planned }) {
-      const { cluster, nodeName, vmId, release } = nodeInput(planned);
+      const { cluster, nodeName, vmId, release } = nodeInput(partial(planned));
       nodes[cluster] ??= {};
       nodes[cluster][nodeName] = nodeFacts({ pool: String(planned.pool), machineId: vmId, release, gen: "gen" });
       return { state: { ...planned, node_name: nodeName, membership: "member", gen: "gen" }, private: { complete: true } };

@@ -1,10 +1,12 @@
 // A valid configuration of honest_hosted_control_plane.
+
 import { bundleOf } from "../../../provider/clients/pki/bundle.js";
 import { createPki, type Pki } from "../../../provider/clients/pki/create.js";
 import { controlPlaneInput } from "../../../provider/resources/hosted-control-plane/input.js";
 import { controlPlaneSchema } from "../../../provider/resources/hosted-control-plane/schema.js";
 import { fillDefaults } from "../../../provider/terraform/framework/plan.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
+import { partial } from "../fixtures/values.js";
 
 export const bundleText = (pki: Pki): string => JSON.stringify(bundleOf(pki, { leafSeconds: 3600, ticketNotAfter: "" }));
 export const samplePki = createPki("demo", 87_600);
@@ -24,4 +26,5 @@ export const controlPlaneConfig = (over: ObjectValue): ObjectValue => ({
 });
 
 export const withDefaults = (over: ObjectValue): ObjectValue => fillDefaults(controlPlaneSchema.attributes, controlPlaneConfig(over));
-export const controlPlaneInputOf = (over: ObjectValue, prior: ObjectValue | null = null) => controlPlaneInput(withDefaults(over), prior);
+export const controlPlaneInputOf = (over: ObjectValue, prior: ObjectValue | null = null) =>
+  controlPlaneInput(partial(withDefaults(over)), partial(prior));

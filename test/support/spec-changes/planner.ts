@@ -20,6 +20,7 @@ import type { Diagnostic } from "../../../provider/terraform/framework/diagnosti
 import type { Context } from "../../../provider/terraform/framework/resource.js";
 import { isUnknown, type ObjectValue } from "../../../provider/terraform/framework/value.js";
 import { testContext } from "../fixtures/context.js";
+import { partial } from "../fixtures/values.js";
 import { assignedValue, cloudVendor } from "./cloud-vendor.js";
 
 /** The plans of a hosted control plane ask its management cluster. */
@@ -30,7 +31,7 @@ const unreachable = clientOver(
 
 /** What a slot has once it is created. */
 const slotOutputs = (slot: ObjectValue): ObjectValue => ({
-  ...portOutputs(tenantOf(slot), tenantOf(slot).portSet, {
+  ...portOutputs(tenantOf(partial(slot)), tenantOf(partial(slot)).portSet, {
     api: 30_000,
     konnectivity: 30_001,
     "peer-a": 30_002,

@@ -5,15 +5,16 @@ import { createNamespaces, type RoleBinding, roleBindingObjects } from "../../..
 import type { Attribute } from "../../../terraform/framework/schema.js";
 import { hasUnknown, type Value } from "../../../terraform/framework/value.js";
 import { asDiagnostic } from "../../shared/messages.js";
-import type { SystemPart } from "./part.js";
+import { systemPart } from "./part.js";
 
-const required = (description: string): Attribute => ({ type: "string", required: true, description });
-const optional = (description: string): Attribute => ({ type: "string", optional: true, description });
+const required = (description: string) => ({ type: "string", required: true, description }) as const;
+const optional = (description: string) => ({ type: "string", optional: true, description }) as const;
 
-/** Empty while any of it is unknown. */
-const itemsOf = <T>(value: Value | undefined): readonly T[] => (Array.isArray(value) && !hasUnknown(value) ? (value as readonly T[]) : []);
+/** Empty while any of it is unknown. The items are not decoded, because an unset list or map means something else than an empty one. */
+export const itemsOf = <T>(value: Value | undefined): readonly T[] =>
+  Array.isArray(value) && !hasUnknown(value) ? (value as readonly T[]) : [];
 
-export const oidc: SystemPart = {
+export const oidc = systemPart({
   name: "oidc",
   stage: "before-nodes",
   attributes: {
@@ -33,16 +34,16 @@ export const oidc: SystemPart = {
           groups_claim: optional('Claim with the groups. Default: "groups".'),
           groups_prefix: optional("Prefix of group names. Default: the name and a colon."),
           required_claims: { type: { map: "string" }, optional: true, description: "Claims that must have these values. Default: none." },
-        },
+        } satisfies Record<keyof Issuer, Attribute>,
       },
     },
   },
   validate: (config) => issuerProblems(itemsOf<Issuer>(config.oidc), ["oidc"]).map(asDiagnostic),
   objects: ({ barrier }) => oidcObjects(itemsOf<Issuer>(barrier.oidc)),
   awaitReady: awaitIssuers,
-};
+});
 
-export const roleBindings: SystemPart = {
+export const roleBindings = systemPart({
   name: "role-bindings",
   stage: "before-nodes",
   attributes: {
@@ -59,10 +60,10 @@ export const roleBindings: SystemPart = {
             optional: true,
             description: "Namespaces in which the role applies. Missing ones are created, and never deleted. Default: the whole cluster.",
           },
-        },
+        } satisfies Record<keyof RoleBinding, Attribute>,
       },
     },
   },
   objects: ({ barrier }) => roleBindingObjects(itemsOf<RoleBinding>(barrier.role_bindings)),
   beforeApply: createNamespaces,
-};
+});

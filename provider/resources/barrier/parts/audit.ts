@@ -2,36 +2,41 @@
 import { auditBucketProblems } from "../../../../constructs/spec/rules/audit.js";
 import { systemNamespace } from "../../../clients/kube/object.js";
 import { managedLabels } from "../../../cluster/components/parts.js";
-import { hasUnknown, type ObjectValue } from "../../../terraform/framework/value.js";
-import { isObject } from "../../shared/decode.js";
+import { decoder } from "../../../terraform/framework/decode.js";
+import type { Attributes } from "../../../terraform/framework/schema.js";
+import type { Values } from "../../../terraform/framework/typed.js";
+import { hasUnknown } from "../../../terraform/framework/value.js";
 import { asDiagnostic } from "../../shared/messages.js";
-import { backupKeys, backupPolicy, s3Attribute } from "../backup.js";
+import { bucketKeys, bucketPlace, s3Attribute } from "../backup.js";
 import { hasControlPlaneNodes } from "../control-plane.js";
-import type { SystemPart } from "./part.js";
+import { systemPart } from "./part.js";
+
+const attributes = {
+  audit_target: {
+    optional: true,
+    description:
+      "Where control plane nodes with `spec.api_server.audit` in their `honest_boot` upload their audit log. Default: it stays on the nodes. Updated in place.",
+    nested: { mode: "single", attributes: { s3: s3Attribute } },
+  },
+} as const satisfies Attributes;
+
+const decode = decoder(attributes);
 
 /** The bucket has the shape and the defaults of a backup's. */
-export function bucketOf({ audit_target: target = null }: ObjectValue): object {
-  const { keep: _, ...place } = backupPolicy({ backup: { target } }).target ?? {};
-  const { passphrase: __, ...keys } = backupKeys({ backup: { target } }) ?? {};
-  return { ...place, ...keys };
+export function bucketOf(value: Values<typeof attributes>): object {
+  const s3 = decode(value).audit_target?.s3;
+  return s3 ? { ...bucketPlace(s3), ...(s3.instance_profile ? { instance_profile: true } : bucketKeys(s3)) } : {};
 }
 
-export const auditTarget: SystemPart = {
+export const auditTarget = systemPart({
   name: "audit",
   stage: "before-nodes",
-  attributes: {
-    audit_target: {
-      optional: true,
-      description:
-        "Where control plane nodes with `spec.api_server.audit` in their `honest_boot` upload their audit log. Default: it stays on the nodes. Updated in place.",
-      nested: { mode: "single", attributes: { s3: s3Attribute } },
-    },
-  },
+  attributes,
   reads: ["control_plane"],
   isOn: (barrier) => barrier.audit_target !== null && hasControlPlaneNodes(barrier),
-  validate({ audit_target: target }) {
-    if (!isObject(target) || !isObject(target.s3) || hasUnknown(target)) return [];
-    return auditBucketProblems({ ...target.s3, endpoint: String(target.s3.endpoint) }, ["audit_target", "s3"]).map(asDiagnostic);
+  validate(config) {
+    const s3 = hasUnknown(config.audit_target) ? undefined : decode(config).audit_target?.s3;
+    return s3 ? auditBucketProblems(s3, ["audit_target", "s3"]).map(asDiagnostic) : [];
   },
   objects: ({ barrier }) => [
     {
@@ -42,4 +47,4 @@ export const auditTarget: SystemPart = {
       data: { target: Buffer.from(JSON.stringify(bucketOf(barrier))).toString("base64") },
     },
   ],
-};
+});

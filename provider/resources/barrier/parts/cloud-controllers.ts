@@ -1,10 +1,10 @@
 // The part that installs the upstream load balancer controller and CSI driver of AWS, K2 Cloud, OpenStack or Hetzner Cloud.
 import { isControllerCloud } from "../../../../constructs/spec/cloud-images.js";
-import { isObject } from "../../shared/decode.js";
-import { integrationOf } from "./cloud-integration.js";
-import type { SystemPart } from "./part.js";
+import { isObject } from "../../../terraform/framework/value.js";
+import { integrationOf } from "../integration.js";
+import { systemPart } from "./part.js";
 
-export const cloudControllers: SystemPart = {
+export const cloudControllers = systemPart({
   name: "cloud-controllers",
   stage: "after-nodes",
   attributes: {},
@@ -20,4 +20,4 @@ export const cloudControllers: SystemPart = {
     const { awaitControllers } = await import("../../../cluster/components/cloud-controllers/readiness.js");
     return awaitControllers(client, options);
   },
-};
+});

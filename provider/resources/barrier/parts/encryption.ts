@@ -4,11 +4,13 @@ import { configMap, systemNamespace } from "../../../clients/kube/object.js";
 import { ok, withContext } from "../../../clients/kube/outcome.js";
 import { managedLabels } from "../../../cluster/components/parts.js";
 import { record } from "../../../cluster/lifecycle/facts/node-status.js";
-import type { SystemPart } from "./part.js";
+import { decodeValue } from "../../../terraform/framework/decode.js";
+import { clusterAttributes } from "../cluster-attributes.js";
+import { systemPart } from "./part.js";
 
 const name = "honest-paas-encryption";
 
-export const restoredSecrets: SystemPart = {
+export const restoredSecrets = systemPart({
   name: "encryption",
   stage: "after-nodes",
   attributes: {
@@ -25,7 +27,7 @@ export const restoredSecrets: SystemPart = {
       apiVersion: "v1",
       kind: "ConfigMap",
       metadata: { name, namespace: systemNamespace, labels: managedLabels },
-      data: { restore: String(barrier.restore_number ?? 0) },
+      data: { restore: `${decodeValue(clusterAttributes.restore_number, barrier.restore_number)}` },
     },
   ],
   async awaitReady(client, options) {
@@ -40,4 +42,4 @@ export const restoredSecrets: SystemPart = {
     const noted = await client.patch(configMap(name), { data: { rewritten: restore } }, call);
     return noted.ok ? ok(null) : noted;
   },
-};
+});

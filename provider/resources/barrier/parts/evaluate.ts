@@ -1,17 +1,19 @@
 // Evaluates the system parts for one honest_barrier: its plan, its digest and the objects to apply.
 import { createHmac } from "node:crypto";
+import { specAs } from "../../../clients/kube/kinds.js";
 import { type KubeObject, prefix } from "../../../clients/kube/object.js";
 import { withoutKeys } from "../../../cluster/components/build.js";
 import type { PartToInstall } from "../../../cluster/components/install-parts.js";
 import { digest } from "../../../cluster/components/kube-proxy.js";
 import { onWorkers } from "../../../cluster/components/on-workers.js";
 import type { CoreInput } from "../../../cluster/components/parts.js";
+import { decodeValue, pick } from "../../../terraform/framework/decode.js";
 import type { Context } from "../../../terraform/framework/resource.js";
 import { hasUnknown, type ObjectValue } from "../../../terraform/framework/value.js";
+import type { Described } from "../cluster-attributes.js";
+import { clusterAttributes } from "../cluster-attributes.js";
 import type { PartChange, PartInput, PartPlan, SystemPart } from "./part.js";
 
-const pick = (barrier: ObjectValue, names: readonly string[]): ObjectValue =>
-  Object.fromEntries(names.map((name) => [name, barrier[name] ?? null]));
 const ownOf = (part: SystemPart, barrier: ObjectValue): ObjectValue => pick(barrier, Object.keys(part.attributes));
 const inputsOf = (part: SystemPart, barrier: ObjectValue): ObjectValue => ({ ...pick(barrier, part.reads ?? []), ...ownOf(part, barrier) });
 
@@ -51,22 +53,19 @@ export function partFingerprints(
 
 export function partsToInstall(
   parts: readonly SystemPart[],
-  barrier: ObjectValue,
+  barrier: ObjectValue & Pick<Described, "token_seed">,
   core: CoreInput,
   context: Context,
 ): Promise<readonly PartToInstall[]> {
+  const key = decodeValue(clusterAttributes.token_seed, barrier.token_seed);
   const build = async (part: SystemPart): Promise<PartToInstall> => {
     if (!isOn(part, barrier)) return { ...part, objects: null };
     const input: PartInput = { barrier: inputsOf(part, barrier), core, context };
-    if (!part.chart) return { ...part, objects: restartingWithSecrets(await objectsOf(part, input), String(barrier.token_seed)) };
+    if (!part.chart) return { ...part, objects: restartingWithSecrets(await objectsOf(part, input), key) };
     const fingerprint = digest(await part.chart.fingerprint(input));
     return { ...part, objects: { fingerprint, namespace: part.chart.namespace(input), render: async () => part.objects(input) } };
   };
   return Promise.all(parts.map(build));
-}
-
-interface Workload {
-  readonly template?: { readonly metadata?: { readonly annotations?: Readonly<Record<string, string>> } };
 }
 
 /** Controllers read their credentials once. The hash is keyed, because more users can read pods than Secrets. */
@@ -76,7 +75,7 @@ function restartingWithSecrets(objects: readonly KubeObject[], key: string): rea
   const hash = createHmac("sha256", key).update(JSON.stringify(secrets)).digest("hex").slice(0, 16);
   return objects.map((object) => {
     if (!["Deployment", "DaemonSet", "StatefulSet"].includes(object.kind)) return object;
-    const spec = object.spec as Workload;
+    const spec = specAs("Deployment", object);
     const metadata = { ...spec.template?.metadata, annotations: { ...spec.template?.metadata?.annotations, [`${prefix}secrets`]: hash } };
     return { ...object, spec: { ...spec, template: { ...spec.template, metadata } } };
   });

@@ -1,8 +1,8 @@
 // Konnectivity on the nodes of a hosted cluster. It has no objects: the agents' policy names the port, and each node runs a static pod.
 import { awaitTunnels } from "../../../cluster/components/konnectivity/tunnels.js";
-import type { SystemPart } from "./part.js";
+import { systemPart } from "./part.js";
 
-export const konnectivity: SystemPart = {
+export const konnectivity = systemPart({
   name: "konnectivity",
   stage: "after-nodes",
   attributes: {
@@ -15,4 +15,4 @@ export const konnectivity: SystemPart = {
   },
   objects: () => [],
   awaitReady: awaitTunnels,
-};
+});

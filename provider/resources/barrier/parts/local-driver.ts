@@ -1,10 +1,10 @@
 // The local cloud's CSI driver as a system part. Its controller runs in the manager.
 import { localDriverObjects } from "../../../cluster/components/local-cloud.js";
 import { programText } from "../../shared/programs.js";
-import { integrationOf } from "./cloud-integration.js";
-import type { SystemPart } from "./part.js";
+import { integrationOf } from "../integration.js";
+import { systemPart } from "./part.js";
 
-export const localDriver: SystemPart = {
+export const localDriver = systemPart({
   name: "local-csi-driver",
   stage: "after-nodes",
   attributes: {},
@@ -15,4 +15,4 @@ export const localDriver: SystemPart = {
   },
   objects: async ({ barrier, context }) =>
     localDriverObjects(integrationOf(barrier)?.volumes?.defaultClass ?? true, await programText("csi-node", context)),
-};
+});

@@ -13,7 +13,7 @@ import type { SystemPart } from "./part.js";
 import { podNetwork } from "./pod-network.js";
 import { workloadIdentity } from "./workload-identity.js";
 
-export const systemParts: readonly SystemPart[] = [
+const parts = [
   // One line for each part.
   roleBindings,
   oidc,
@@ -27,4 +27,12 @@ export const systemParts: readonly SystemPart[] = [
   manager,
   workloadIdentity,
   autoscaler,
-];
+] as const;
+
+export const systemParts: readonly SystemPart[] = parts;
+
+type AttributesOf<Parts> = Parts extends readonly [{ readonly attributes: infer First }, ...infer Rest]
+  ? First & AttributesOf<Rest>
+  : unknown;
+
+export const partAttributes = Object.assign({}, ...parts.map(({ attributes }) => attributes)) as AttributesOf<typeof parts>;

@@ -1,9 +1,31 @@
 // The part that injects tokens and roles into pods, and the warnings about a change of the issuer.
 import { stsAudience } from "../../../../constructs/blueprint/issuer-flags.js";
+import { decoder } from "../../../terraform/framework/decode.js";
 import { type Diagnostic, warning } from "../../../terraform/framework/diagnostic.js";
-import { hasUnknown, type ObjectValue } from "../../../terraform/framework/value.js";
-import { isObject, text } from "../../shared/decode.js";
-import type { SystemPart } from "./part.js";
+import type { Attributes } from "../../../terraform/framework/schema.js";
+import type { Values } from "../../../terraform/framework/typed.js";
+import { hasUnknown, isObject, known } from "../../../terraform/framework/value.js";
+import type { Whole } from "./part.js";
+import { systemPart } from "./part.js";
+
+const attributes = {
+  workload_identity: {
+    optional: true,
+    description:
+      "Gives pods the IAM role in their service account's annotation `eks.amazonaws.com/role-arn`, on Kubernetes 1.36 and later. The API servers' issuers are set in `honest_boot`. Default: off. Updated in place.",
+    nested: {
+      mode: "single",
+      attributes: {
+        issuer_url: { type: "string", optional: true, description: "Issuer of new tokens. Without it, pods get no role." },
+        additional_issuers: { type: { list: "string" }, optional: true, description: "Other issuers that the API servers accept." },
+        aws_region: { type: "string", optional: true, description: "Value of AWS_REGION in those pods. Default: it is not set." },
+      },
+    },
+  },
+} as const satisfies Attributes;
+
+type View = Whole<typeof attributes>;
+const decode = decoder(attributes);
 
 const path = ["workload_identity"];
 
@@ -11,13 +33,12 @@ const path = ["workload_identity"];
 const hasPolicies = (version: string): boolean => Number(version.split(".")[1]) >= 36;
 
 /** `signing` is null for the default issuer, which is always accepted. */
-function issuersOf({ workload_identity: given }: ObjectValue): { signing: string | null; accepts: (issuer: string | null) => boolean } {
-  const signing = isObject(given) ? text(given.issuer_url) : null;
-  const others = isObject(given) && Array.isArray(given.additional_issuers) ? given.additional_issuers : [];
+function issuersOf(barrier: Values<typeof attributes>): { signing: string | null; accepts: (issuer: string | null) => boolean } {
+  const { issuer_url: signing = null, additional_issuers: others = [] } = decode(barrier).workload_identity ?? {};
   return { signing, accepts: (issuer) => issuer === null || issuer === signing || others.includes(issuer) };
 }
 
-function changeWarnings(prior: ObjectValue, proposed: ObjectValue): readonly Diagnostic[] {
+function changeWarnings(prior: View, proposed: View): readonly Diagnostic[] {
   const before = issuersOf(prior);
   const after = issuersOf(proposed);
   const several = isObject(prior.members) && Object.keys(prior.members).length > 1;
@@ -38,8 +59,8 @@ function changeWarnings(prior: ObjectValue, proposed: ObjectValue): readonly Dia
   return [...(several && !before.accepts(after.signing) ? [unknownToOld] : []), ...(after.accepts(before.signing) ? [] : [dropped])];
 }
 
-function versionWarnings(proposed: ObjectValue): readonly Diagnostic[] {
-  const version = text(proposed.version);
+function versionWarnings(proposed: View): readonly Diagnostic[] {
+  const version = known(proposed.version);
   if (issuersOf(proposed).signing === null || version === null || hasPolicies(version)) return [];
   return [
     warning(
@@ -52,32 +73,18 @@ function versionWarnings(proposed: ObjectValue): readonly Diagnostic[] {
   ];
 }
 
-export const workloadIdentity: SystemPart = {
+export const workloadIdentity = systemPart({
   name: "workload-identity",
   stage: "after-nodes",
-  attributes: {
-    workload_identity: {
-      optional: true,
-      description:
-        "Gives pods the IAM role in their service account's annotation `eks.amazonaws.com/role-arn`, on Kubernetes 1.36 and later. The API servers' issuers are set in `honest_boot`. Default: off. Updated in place.",
-      nested: {
-        mode: "single",
-        attributes: {
-          issuer_url: { type: "string", optional: true, description: "Issuer of new tokens. Without it, pods get no role." },
-          additional_issuers: { type: { list: "string" }, optional: true, description: "Other issuers that the API servers accept." },
-          aws_region: { type: "string", optional: true, description: "Value of AWS_REGION in those pods. Default: it is not set." },
-        },
-      },
-    },
-  },
+  attributes,
   plan({ prior, proposed }) {
-    if (hasUnknown(proposed.workload_identity ?? null)) return {};
+    if (hasUnknown(proposed.workload_identity)) return {};
     return { diagnostics: [...(prior ? changeWarnings(prior, proposed) : []), ...versionWarnings(proposed)] };
   },
   async objects({ barrier, core }) {
-    const given = barrier.workload_identity;
-    if (!isObject(given) || issuersOf(barrier).signing === null || !hasPolicies(core.version)) return [];
+    const given = decode(barrier).workload_identity;
+    if (given === null || given.issuer_url === null || !hasPolicies(core.version)) return [];
     const { injectionObjects } = await import("../../../cluster/components/workload-identity.js");
-    return injectionObjects({ audience: stsAudience, region: text(given.aws_region) });
+    return injectionObjects({ audience: stsAudience, region: given.aws_region });
   },
-};
+});

@@ -3,10 +3,11 @@ import { ref } from "../../../../constructs/iaas/resource.js";
 import type { CloudName } from "../../../../constructs/spec/defaults.js";
 import { parse } from "../../../../constructs/spec/parse.js";
 import { bootDocument } from "../../../../provider/cluster/lifecycle/boot/document.js";
+import { honestBoot } from "../../../../provider/resources/boot/resource.js";
 import { sampleLate } from "../../../../provider/resources/boot/sample.js";
-import { validateBoot } from "../../../../provider/resources/boot/validate.js";
 import { integrationOn } from "../../../support/fixtures/cloud-integration.js";
 import { clusterOn, inputOf } from "../../../support/fixtures/cloud-specs.js";
+import { problemsOf } from "../../../support/fixtures/values.js";
 
 const integrated = (cloud: CloudName, more: object = {}) =>
   clusterOn(cloud, { more: { cloud_integration: integrationOn(cloud), ...more } });
@@ -45,12 +46,13 @@ it("labels a node with the type that its machine has, not the one that it waits 
     expect(args.labels).toMatchObject({ [instanceType]: ref(name.replace(/node$/, "boot"), "instance_type") });
 });
 
-it("refuses a kubelet flag that would replace the provider ID, and a pattern without the machine's ID", () => {
+it("refuses a kubelet flag that would replace the provider ID, and a pattern without the machine's ID", async () => {
   const groups = { web: { scaling_config: { desired_size: 1 }, component_flags: { "kubelet.provider-id": "mine" } } };
   expect(parse(inputOf("local", { groups })).problems).toBeUndefined();
   expect(parse(inputOf("local", { groups, more: { cloud_integration: {} } })).problems).toMatchObject([{ code: "flag.conflict" }]);
-  const summaries = (provider_id: string) => validateBoot({ spec: { provider_id } }).map(({ summary }) => summary);
-  expect([summaries("aws:///{zone}/{id}"), summaries("aws:///{id}/{zone}")]).toEqual([[], ["Invalid value for provider_id"]]);
+  const summaries = async (provider_id: string) => (await problemsOf(honestBoot, { spec: { provider_id } })).map(({ summary }) => summary);
+  expect(await summaries("aws:///{zone}/{id}")).toEqual([]);
+  expect(await summaries("aws:///{id}/{zone}")).toEqual(["Invalid value for provider_id"]);
 });
 
 it("leaves out a flavor that is not a label's value", () => {

@@ -4,7 +4,7 @@ import { fromCamel, toCamel } from "../../../../constructs/spec/casing.js";
 import { parse } from "../../../../constructs/spec/parse.js";
 import { unsupportedField, unsupportedFields } from "../../../../constructs/spec/unsupported-fields.js";
 import { clusterInputs, nodeGroupInputs } from "../../../../provider/composite/attributes.js";
-import type { Attribute } from "../../../../provider/terraform/framework/schema.js";
+import type { Attribute, Attributes } from "../../../../provider/terraform/framework/schema.js";
 import { specOf } from "../../../support/fixtures/blueprint.js";
 import { inputOf } from "../../../support/fixtures/cloud-specs.js";
 import { eksCluster, eksNodeGroup, withValue } from "../../../support/fixtures/eks-arguments.js";
@@ -36,7 +36,7 @@ describe.each([
 
   it("are all attributes in HCL, where Terraform drops an undeclared one", () => {
     const declared = (path: string): Attribute | undefined =>
-      path.split(".").reduce<Attribute | undefined>((at, name) => (at ? at.nested?.attributes : inputs)?.[name], undefined);
+      path.split(".").reduce<Attribute | undefined>((at, name) => (at ? at.nested?.attributes : (inputs as Attributes))?.[name], undefined);
     expect(all.map(({ path }) => path).filter((path) => declared(path) === undefined)).toEqual([]);
   });
 });

@@ -5,10 +5,12 @@ import { partlyKnown, refusedUnknowns } from "../../../../provider/composite/unk
 import { clusterResourceSchema } from "../../../../provider/resources/cluster/schema.js";
 import { fixedChanges, isOtherCluster } from "../../../../provider/resources/composite/immutable.js";
 import { groupProblems } from "../../../../provider/resources/node-group/plan.js";
+import type { Attribute, Attributes } from "../../../../provider/terraform/framework/schema.js";
 import { unknown } from "../../../../provider/terraform/framework/value.js";
 import { specOf } from "../../../support/fixtures/blueprint.js";
 import { inputOf } from "../../../support/fixtures/cloud-specs.js";
 import { testContext } from "../../../support/fixtures/context.js";
+import { partial } from "../../../support/fixtures/values.js";
 
 const least = { name: "demo", version: "1.36.3", iaas: { local: {} } };
 
@@ -20,20 +22,20 @@ describe("the schema", () => {
     expect(Object.keys(nodeGroupInputs)).toEqual(
       expect.arrayContaining(["scaling_config", "update_config", "instance_types", "labels", "taint"]),
     );
-    expect(clusterInputs.node_groups).toBeUndefined();
-    const computed = Object.entries(clusterResourceSchema.attributes).filter(([, of]) => of.computed);
+    expect(clusterInputs).not.toHaveProperty("node_groups");
+    const computed = Object.entries<Attribute>(clusterResourceSchema.attributes).filter(([, of]) => of.computed);
     expect(computed.filter(([name]) => name in clusterInputs)).toEqual([]);
   });
 
   it("hides what opens something", () => {
-    const target = clusterInputs.backup?.nested?.attributes.target?.nested?.attributes;
+    const target = (clusterInputs as Attributes).backup?.nested?.attributes.target?.nested?.attributes;
     expect(target?.passphrase?.sensitive).toBe(true);
     expect(target?.s3?.nested?.attributes.secret_access_key?.sensitive).toBe(true);
     expect(target?.s3?.nested?.attributes.session_token?.sensitive).toBe(true);
   });
 
   it("replaces for another name only", () => {
-    const replacing = Object.entries(clusterResourceSchema.attributes).filter(([, { change }]) => change === "replace");
+    const replacing = Object.entries<Attribute>(clusterResourceSchema.attributes).filter(([, { change }]) => change === "replace");
     expect(replacing.map(([name]) => name)).toEqual(["name"]);
   });
 });
@@ -64,9 +66,9 @@ describe("a configuration", () => {
 
   it("of a group is judged without its cluster, keys of maps as keys", () => {
     const group = { name: "web", scaling_config: { desired_size: -1 }, component_flags: { "kubelet.x": "1" } };
-    const wrong = groupProblems(group, testContext());
+    const wrong = groupProblems(partial(group), testContext());
     expect(wrong.map(({ path }) => path)).toContainEqual(["scaling_config", "desired_size"]);
-    expect(groupProblems({ name: "web", scaling_config: { desired_size: 2 } }, testContext())).toEqual([]);
+    expect(groupProblems(partial({ name: "web", scaling_config: { desired_size: 2 } }), testContext())).toEqual([]);
   });
 });
 

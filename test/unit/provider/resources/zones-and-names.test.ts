@@ -1,4 +1,5 @@
 // Workers and etcd disks survive new zones and new group names, in the constructs and in the managed resources.
+
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { ClusterSpec } from "../../../../constructs/spec/gen/spec.js";
 import { parse } from "../../../../constructs/spec/parse.js";
@@ -11,6 +12,7 @@ import type { ObjectValue } from "../../../../provider/terraform/framework/value
 import { specOf } from "../../../support/fixtures/blueprint.js";
 import { clouds, clusterOn, inputOf } from "../../../support/fixtures/cloud-specs.js";
 import { testContext } from "../../../support/fixtures/context.js";
+import { partial } from "../../../support/fixtures/values.js";
 import { errorsIn, planChange, runningCluster } from "../../../support/spec-changes/planner.js";
 
 afterEach(() => vi.unstubAllEnvs());
@@ -37,7 +39,9 @@ describe("a group of 6 workers in a and b", () => {
   ])("becomes %j; to keep its workers it needs %j", (web, kept) => {
     const [spec] = Object.values(withGroup(web).node_groups);
     expect(spec && rememberedPlacement(spec, { inventory })).toEqual(kept && { workers_per_zone: kept });
-    const advice = movedWorkerRefusals(barrierOf(group("ab", 6)), barrierOf(web)).map(({ detail }) => /workersPerZone: (.*)/.exec(detail));
+    const advice = movedWorkerRefusals(partial(barrierOf(group("ab", 6))), partial(barrierOf(web))).map(({ detail }) =>
+      /workersPerZone: (.*)/.exec(detail),
+    );
     expect(advice.map((found) => JSON.parse(found?.[1] ?? ""))).toEqual(kept ? [kept] : []);
   });
 });

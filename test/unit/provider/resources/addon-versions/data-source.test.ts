@@ -18,7 +18,7 @@ it("lists an entry in any ordinary spelling", async () => {
 
 it("names what is allowed", async () => {
   expect((await read("vpc-cni", "1.20")).diagnostics).toMatchObject([
-    { path: ["addon_name"], detail: expect.stringContaining("Allowed: calico, cilium") },
+    { path: ["addon_name"], detail: expect.stringContaining("one of calico, cilium") },
     { path: ["kubernetes_version"], detail: expect.stringContaining("1.36.3") },
   ]);
 });

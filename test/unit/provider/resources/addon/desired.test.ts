@@ -1,13 +1,17 @@
 import { expect, it } from "vitest";
 import { catalogueVersion, desiredOf, inputDigest } from "../../../../../provider/resources/addon/desired.js";
 import { valuesOf } from "../../../../../provider/resources/addon/rendering.js";
+import { type Addon, addonSchema } from "../../../../../provider/resources/addon/schema.js";
+import { unset } from "../../../../../provider/terraform/framework/decode.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
 import { sha256 } from "../../../../support/addons/charts.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 
+const addon = (value: ObjectValue): Addon => ({ ...unset(addonSchema.attributes), ...value });
+
 const desired = (value: ObjectValue, version = "1.36.3") => {
   const target = { name: "prod", version, access: null, mirror: { binaries: null, ca: null } };
-  return desiredOf({ addon_name: "app", ...value }, target, testContext());
+  return desiredOf(addon({ addon_name: "app", ...value }), target, testContext());
 };
 const digestOf = (value: ObjectValue, version: string): string => inputDigest(desired(value, version), value.chart ? "sha256:a" : null);
 
@@ -40,7 +44,7 @@ it("renders a chart again for a new minor version, and a manifest never", () => 
 });
 
 it("keeps the catalogue version of the state until the minor version changes", () => {
-  const config = { addon_name: "metrics-server" };
+  const config = addon({ addon_name: "metrics-server" });
   const prior = { ...config, addon_version: "0.8.0", kubernetes_version: "1.36.2" };
   expect(catalogueVersion(config, prior, "1.36.3")).toBe("0.8.0");
   expect(catalogueVersion(config, prior, "1.37.2")).toBe(catalogueVersion(config, null, "1.37.2"));

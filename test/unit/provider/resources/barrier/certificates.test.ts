@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { NodeFacts } from "../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { certificatePolicy, certificateProblems, certificateWarnings } from "../../../../../provider/resources/barrier/certificates.js";
 import { unknown } from "../../../../../provider/terraform/framework/value.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 const hour = 3_600;
 const now = Date.parse("2026-06-01T12:00:00Z");
@@ -63,8 +64,8 @@ describe("the policy", () => {
       { lifetimeSeconds: 5_400, renewBeforeSeconds: 3_600 },
     ],
   ])("%j", (value, wanted) => {
-    expect(certificatePolicy(value)).toEqual(wanted);
-    expect(certificateProblems(value)).toEqual([]);
+    expect(certificatePolicy(partial(value))).toEqual(wanted);
+    expect(certificateProblems(partial(value))).toEqual([]);
   });
 
   it.each([
@@ -74,7 +75,7 @@ describe("the policy", () => {
     [{ certificate_renew_before: "8760h" }, /less than certificate_lifetime \(31536000 s\)/],
     [{ certificate_lifetime: "3m", certificate_renew_before: "soon" }, /certificate_renew_before is "soon"/],
   ])("%j is refused", (value, words) => {
-    expect(certificateProblems(value).map((d) => d.detail)).toEqual([expect.stringMatching(words)]);
+    expect(certificateProblems(partial(value)).map((d) => d.detail)).toEqual([expect.stringMatching(words)]);
   });
 
   it("is not judged before it is known", () => {

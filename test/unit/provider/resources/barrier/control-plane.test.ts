@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { otherPlaceRefusal } from "../../../../../provider/resources/barrier/control-plane.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 const places = {
   dedicated: null,
@@ -27,9 +28,9 @@ it.each<[Place, Place, string | undefined]>([
   ["machines to a", "dedicated", "move-required"],
   ["machines to a", "a to b", "move-unfinished"],
 ])("from %s to %s: %s", (before, now, code) => {
-  expect(otherPlaceRefusal(barrier(before), barrier(now))[0]?.code).toBe(code);
+  expect(otherPlaceRefusal(partial(barrier(before)), partial(barrier(now)))[0]?.code).toBe(code);
 });
 
 it("lets a snapshot be restored in another place", () => {
-  expect(otherPlaceRefusal(barrier("in a"), barrier("dedicated", { restore_number: 1 }))).toEqual([]);
+  expect(otherPlaceRefusal(partial(barrier("in a")), partial(barrier("dedicated", { restore_number: 1 })))).toEqual([]);
 });

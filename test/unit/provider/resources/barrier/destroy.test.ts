@@ -9,6 +9,7 @@ import type { Context } from "../../../../../provider/terraform/framework/resour
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
 import { FakeStorageApi } from "../../../../support/fakes/kube/storage-api.js";
 import { testContext } from "../../../../support/fixtures/context.js";
+import { partial } from "../../../../support/fixtures/values.js";
 import { testClock } from "../../../../support/harness/clock.js";
 
 const barrier = (cloud: string, more: ObjectValue = {}): ObjectValue => ({
@@ -43,7 +44,7 @@ async function cluster(...objects: readonly ("volume" | "service")[]): Promise<K
 }
 
 it("lists kept volumes by their IDs", async () => {
-  expect(await tearDown(barrier("aws"), contextWith(await cluster("volume")))).toMatchObject({
+  expect(await tearDown(partial(barrier("aws")), contextWith(await cluster("volume")))).toMatchObject({
     state: null,
     diagnostics: [{ code: "volumes-kept", detail: expect.stringContaining("vol-1 (8Gi, claim db/data)") }],
   });
@@ -56,7 +57,7 @@ it.each([
   ["local", "prod.disk.csi."],
 ])("goes on without an API on %s, and says how to find what is left", async (cloud, words) => {
   const context = contextWith(dead);
-  expect(await tearDown(barrier(cloud, { on_destroy_volumes: "delete" }), context)).toMatchObject({
+  expect(await tearDown(partial(barrier(cloud, { on_destroy_volumes: "delete" })), context)).toMatchObject({
     state: null,
     diagnostics: [{ severity: "warning", code: "teardown-unreachable", detail: expect.stringContaining(words) }],
   });
@@ -64,7 +65,7 @@ it.each([
 });
 
 it("stops for a load balancer that stays, except on the local cloud, whose API deletes it", async () => {
-  const outcomeOn = async (cloud: string) => tearDown(barrier(cloud), contextWith(await cluster("service")));
+  const outcomeOn = async (cloud: string) => tearDown(partial(barrier(cloud)), contextWith(await cluster("service")));
   expect(await outcomeOn("aws")).toMatchObject({
     state: { cluster: "prod" },
     diagnostics: [{ code: "teardown-failed", detail: expect.stringContaining("apps/web") }],

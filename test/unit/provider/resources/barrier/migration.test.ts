@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { migrationRefusals, seenMigration } from "../../../../../provider/resources/barrier/migration.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 const places: Readonly<Record<string, ObjectValue | null>> = {
   machines: null,
@@ -16,7 +17,7 @@ const barrier = (place: string, more: ObjectValue = {}): ObjectValue => ({
   ...more,
 });
 const codes = (holder: string | undefined, proposed: ObjectValue) =>
-  migrationRefusals(barrier("machines"), proposed, seenMigration(holder)).map(({ code }) => code);
+  migrationRefusals(partial(barrier("machines")), partial(proposed), seenMigration(holder)).map(({ code }) => code);
 
 it.each<[string | undefined, readonly string[]]>([
   [undefined, Object.keys(places)],

@@ -83,7 +83,7 @@ describe("the plan", () => {
     expect(isUnknown(await digest(unknown))).toBe(true);
     expect(await digest("correct horse battery")).toBe(await digest("battery horse correct"));
     const shorter = await honestBarrier.validate?.({ config: { ...config, backup: { target: { s3, passphrase: "hunter2" } } } }, context());
-    expect(JSON.stringify(shorter)).toMatch(/has 7 characters/);
+    expect(JSON.stringify(shorter)).toMatch(/must be at least 16 characters long/);
     expect(await honestBarrier.validate?.({ config: { ...config, backup: { target: { s3, passphrase: unknown } } } }, context())).toEqual(
       [],
     );

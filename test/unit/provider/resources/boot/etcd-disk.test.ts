@@ -13,6 +13,7 @@ import type { Context, Private } from "../../../../../provider/terraform/framewo
 import { hasUnknown, type ObjectValue, unknown, type Value } from "../../../../../provider/terraform/framework/value.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { healthy, silent } from "../../../../support/fixtures/facts.js";
+import { partial } from "../../../../support/fixtures/values.js";
 import { members, pkiText, spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const names = Object.keys(members);
@@ -50,9 +51,9 @@ interface Seen {
 }
 const plan = (proposed: ObjectValue, { facts, lost_disk }: Seen, prior = made) => {
   const held = { ...(facts ? { facts } : {}), ...(lost_disk ? { lost_disk } : {}) } as unknown as Private;
-  const { planned, diagnostics = [] } = planBoot({ prior, config: proposed, proposed, private: held }, Date.now());
+  const { planned, diagnostics = [] } = planBoot(partial({ prior, config: proposed, proposed, private: held }), Date.now());
   return {
-    planned: planned ?? {},
+    planned: (planned ?? {}) as ObjectValue,
     said: diagnostics.map(({ summary }) => summary),
     errors: diagnostics.filter((d) => d.severity === "error"),
   };
@@ -195,7 +196,7 @@ describe("a disk that the cloud reports as deleted", () => {
     expect(await honestBoot.read({ state: made, private: { facts: 1 } }, first)).toMatchObject({
       private: { facts: 1, lost_disk: "disk-1" },
     });
-    expect(lostDisk({ ...made, etcd_disk: "disk-2" }, first)).toEqual({});
+    expect(lostDisk(partial({ ...made, etcd_disk: "disk-2" }), first)).toEqual({});
     const later = await honestBoot.read({ state: made, private: { facts: 1, lost_disk: "disk-1" } }, context());
     expect(later.private).toEqual({ facts: 1 });
   });
@@ -203,11 +204,11 @@ describe("a disk that the cloud reports as deleted", () => {
   it("is the operator's too, for this run", () => {
     process.env.HONEST_PAAS_LOST = me;
     try {
-      expect(lostDisk(made, context())).toEqual({ lost_disk: "disk-1" });
+      expect(lostDisk(partial(made), context())).toEqual({ lost_disk: "disk-1" });
     } finally {
       delete process.env.HONEST_PAAS_LOST;
     }
-    expect(lostDisk(made, context())).toEqual({});
+    expect(lostDisk(partial(made), context())).toEqual({});
   });
 });
 

@@ -9,6 +9,7 @@ import { proposePlan } from "../../../../../provider/terraform/framework/plan.js
 import { type ObjectValue, unknown, type Value } from "../../../../../provider/terraform/framework/value.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { healthy } from "../../../../support/fixtures/facts.js";
+import { partial } from "../../../../support/fixtures/values.js";
 import { members, pkiText, spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const name = "demo-cp-a";
@@ -97,5 +98,5 @@ it("fits AWS's user-data with everything on, five nodes, a restore and a thousan
   const { spec: largest, late, restore } = largestInputs(spec({ api_server }));
   const value = { spec: largest as unknown as ObjectValue, encoding: "gzip_base64", user_data_limit: 16_384 };
   expect([Object.keys(late.members).length, Object.keys(JSON.parse(late.keyring ?? "").encryption.keys).length]).toEqual([5, 32]);
-  expect(render(value, late as unknown as ObjectValue, false, restore).bytes).toBeLessThan(16_384 - 2048);
+  expect(render(partial(value), partial(late), false, restore).bytes).toBeLessThan(16_384 - 2048);
 });

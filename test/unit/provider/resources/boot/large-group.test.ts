@@ -1,4 +1,5 @@
 // honest_boot in a large node group: what each machine stores and computes must not grow with the group.
+
 import { describe, expect, it } from "vitest";
 import { revisionOf } from "../../../../../constructs/blueprint/machine-spec.js";
 import { compactRoster, expandRoster } from "../../../../../constructs/blueprint/roster.js";
@@ -11,6 +12,7 @@ import type { Context, Private } from "../../../../../provider/terraform/framewo
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { healthy } from "../../../../support/fixtures/facts.js";
+import { partial } from "../../../../support/fixtures/values.js";
 import { pkiText, spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const namesOf = (count: number): readonly string[] => Array.from({ length: count }, (_, n) => `demo-web-a-${n}`);
@@ -132,6 +134,8 @@ describe("the roster", () => {
     ["w-9..0", "the lower number must come first"],
     ["w-0..999999999", "names 1000000000 machines; at most 100000"],
   ])("is refused with the range %s", (key, message) => {
-    expect(validateBoot(config(name, 1, { roster: { [key]: "same-spec" } }))).toMatchObject([{ detail: expect.stringContaining(message) }]);
+    expect(validateBoot(partial(config(name, 1, { roster: { [key]: "same-spec" } })))).toMatchObject([
+      { detail: expect.stringContaining(message) },
+    ]);
   });
 });

@@ -250,7 +250,7 @@ describe("validate", () => {
     ["role", config({ role: "master" }), /spec.role is "master"; it must be one of control-plane, worker/],
     ["port", config({ endpoint_port: 70_000 }), /whole number from 1 to 65535/],
     ["max_surge", config({}, { max_surge: 0.5 }), /whole number from 0/],
-    ["day", config({}, { window: { days: ["Sunday"], hour: 2, duration_hours: 1 } }), /window.days is "Sunday"; it must be one of sunday/],
+    ["day", config({}, { window: { days: ["Sunday"], hour: 2, duration_hours: 1 } }), /window.days has "Sunday"; it must be one of sunday/],
     ["hour", config({}, { window: { hour: 24, duration_hours: 1 } }), /window.hour is 24/],
     [
       "no day: it never opens",

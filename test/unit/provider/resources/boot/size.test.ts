@@ -1,4 +1,5 @@
 // User-data keeps 4 KB of the smallest limit free in every combination, and the first plan checks the largest document.
+
 import { createHash, randomBytes } from "node:crypto";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
@@ -7,6 +8,7 @@ import { spareBytes } from "../../../../../provider/cluster/lifecycle/boot/user-
 import { inputProblems, render, stageOutput } from "../../../../../provider/resources/boot/render.js";
 import { largestInputs, sampleLate } from "../../../../../provider/resources/boot/sample.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
+import { partial } from "../../../../support/fixtures/values.js";
 import { spec } from "../../cluster/lifecycle/boot/inputs.js";
 
 const ec2 = { encoding: "gzip_base64", user_data_limit: 16_384 };
@@ -23,7 +25,7 @@ const bootOf = (of: MachineSpec, cloud: ObjectValue = ec2): ObjectValue => ({
   ...cloud,
 });
 const textOf = (packed: unknown): string => gunzipSync(Buffer.from(String(packed), "base64")).toString();
-const rendered = (of: MachineSpec, cloud?: ObjectValue) => render(bootOf(of, cloud), sampleLate(of) as unknown as ObjectValue, false);
+const rendered = (of: MachineSpec, cloud?: ObjectValue) => render(partial(bootOf(of, cloud)), partial(sampleLate(of)), false);
 
 describe.each(Object.entries(mirrors))("with %s", (_name, settings) => {
   const cases = [1, 3, 5].flatMap((members) =>
@@ -33,7 +35,7 @@ describe.each(Object.entries(mirrors))("with %s", (_name, settings) => {
     const plain = named("control-plane", { ...settings, authorities: rotation });
     const largest = largestInputs(plain);
     const late = sampleLate(plain, members) as unknown as ObjectValue;
-    const { bytes } = render(bootOf(restores ? largest.spec : plain), late, false, restores ? largest.restore : null);
+    const { bytes } = render(partial(bootOf(restores ? largest.spec : plain)), partial(late), false, restores ? largest.restore : null);
     expect(bytes + spareBytes).toBeLessThanOrEqual(16_384);
   });
 
@@ -44,7 +46,7 @@ describe.each(Object.entries(mirrors))("with %s", (_name, settings) => {
 });
 
 it("pins a delivered boot stage by its digest, which the plan knows before any key exists", () => {
-  const stage = textOf(stageOutput(bootOf(named("control-plane"))));
+  const stage = textOf(stageOutput(partial(bootOf(named("control-plane")))));
   const userData = textOf(rendered(named("control-plane")).text);
   expect(userData).toContain(`"boot_stage_sha256":"${createHash("sha256").update(stage).digest("hex")}"`);
   expect(stage).toContain("kubeadm.k8s.io/v1beta4");
@@ -55,7 +57,7 @@ it.each([
   ["OpenStack", { encoding: "gzip_base64", user_data_limit: 49_149 }],
   ["Hetzner", { encoding: "gzip_base64_text", user_data_limit: 32_768 }],
 ])("keeps the whole boot stage in the user-data on %s", (_cloud, cloud) => {
-  expect(stageOutput(bootOf(named("control-plane"), cloud))).toBe("");
+  expect(stageOutput(partial(bootOf(named("control-plane"), cloud)))).toBe("");
   const { text, bytes } = rendered(named("control-plane"), cloud);
   expect(textOf(text)).toContain("kubeadm.k8s.io/v1beta4");
   expect(bytes + spareBytes).toBeLessThanOrEqual(cloud.user_data_limit);
@@ -67,13 +69,13 @@ const withPart = (role: MachineSpec["role"], bytes: number): MachineSpec =>
   });
 
 it("still takes the largest part of the user's that a worker of the first version had room for", () => {
-  expect(inputProblems(bootOf(withPart("worker", 7_700)))).toEqual([]);
+  expect(inputProblems(partial(bootOf(withPart("worker", 7_700))))).toEqual([]);
 });
 
 it("refuses at the first plan what fits today and would not on the day of a restore", () => {
   const fitting = withPart("control-plane", 7_200);
   expect(rendered(fitting).bytes).toBeLessThanOrEqual(16_384);
-  expect(inputProblems(bootOf(fitting))).toMatchObject([
+  expect(inputProblems(partial(bootOf(fitting)))).toMatchObject([
     { summary: "User-data is too large", detail: expect.stringMatching(/would be \d+ bytes in a restore of five.*at most 16384/) },
   ]);
 });

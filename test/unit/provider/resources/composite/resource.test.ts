@@ -5,8 +5,10 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ref, type VendorResource } from "../../../../../constructs/iaas/resource.js";
 import { evaluateCluster } from "../../../../../provider/composite/evaluate.js";
 import { checkpointFolder } from "../../../../../provider/composite/state/paths.js";
+import type { Managed } from "../../../../../provider/resources/composite/outcome-attributes.js";
 import { type ManagedDefinition, managedResource } from "../../../../../provider/resources/composite/resource.js";
 import { error } from "../../../../../provider/terraform/framework/diagnostic.js";
+import type { Resource } from "../../../../../provider/terraform/framework/resource.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
 import { fakeVendor } from "../../../../support/fakes/clouds/in-memory.js";
 import { specOf } from "../../../../support/fixtures/blueprint.js";
@@ -43,13 +45,15 @@ describe("a managed resource", () => {
   });
   const open = (
     resources: readonly VendorResource[] = [thing("net"), thing("machine", ["net"])],
-    over: Partial<ManagedDefinition> = {},
+    over: Partial<ManagedDefinition<Managed>> = {},
   ) => {
     const cloud = fakeVendor();
-    const definition: ManagedDefinition = {
+    const definition: ManagedDefinition<Managed & { endpoint?: string }> = {
       name: "honest_thing",
       schema: { version: 0, description: "Things.", attributes: {} },
-      timeouts: { create: "1m", update: "1m", delete: "1m" },
+      cost: () => null,
+      normalize: (value) => value,
+      version: () => null,
       inputs: [],
       problems: () => [],
       plan: async ({ proposed }) => ({ planned: proposed }),
@@ -63,7 +67,7 @@ describe("a managed resource", () => {
       protection: () => [],
       ...over,
     };
-    const resource = managedResource(definition, () => () => cloud);
+    const resource: Resource = managedResource(definition, () => () => cloud);
     const update = resource.update ?? (() => expect.fail("it has no update"));
     const create = (planned = coming()) => resource.create({ prior: null, planned, config: planned, private: {} }, testContext());
     const change = (prior: ObjectValue, planned = coming()) => update({ prior, planned, config: planned, private: {} }, testContext());

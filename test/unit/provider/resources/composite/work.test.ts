@@ -7,6 +7,7 @@ import { readWork } from "../../../../../provider/resources/composite/work.js";
 import { fakeVendor } from "../../../../support/fakes/clouds/in-memory.js";
 import { specOf } from "../../../../support/fixtures/blueprint.js";
 import { testContext } from "../../../../support/fixtures/context.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 let folder = "";
 beforeEach(() => {
@@ -31,13 +32,13 @@ it("takes no account for a cluster's in which nothing of it is: that state came 
       return cloud;
     };
   const kept = { key: "demo", owner: { cluster: "demo", iaas: { openstack: {} }, group: null }, spec: null };
-  const wrong = await readWork(state, kept, testContext(), vendorFactory("theirs"));
+  const wrong = await readWork(partial(state), kept, testContext(), vendorFactory("theirs"));
   expect(wrong.diagnostics.map(({ severity, summary }) => [severity, summary])).toEqual([
     ["error", "The credentials may belong to another account"],
   ]);
   expect(wrong.inventory).toBe(state.inventory);
   cloud.objects.set("n1", attributes);
-  const right = await readWork(state, kept, testContext(), vendorFactory("ours"));
+  const right = await readWork(partial(state), kept, testContext(), vendorFactory("ours"));
   expect([right.diagnostics, JSON.parse(right.inventory).account]).toEqual([[], "ours"]);
 });
 
@@ -51,7 +52,12 @@ describe("a cluster of which something is gone", () => {
     const cloud = fakeVendor();
     for (const name of there) cloud.objects.set(name, { id: name, name });
     const kept = { key, owner: { cluster: "demo", iaas: { openstack: {} }, group: null }, spec: specOf() };
-    const { diagnostics } = await readWork({ inventory: JSON.stringify({ serial: 1, objects }) }, kept, testContext(), () => () => cloud);
+    const { diagnostics } = await readWork(
+      partial({ inventory: JSON.stringify({ serial: 1, objects }) }),
+      kept,
+      testContext(),
+      () => () => cloud,
+    );
     return diagnostics.map(({ severity, summary }) => `${severity} ${summary}`);
   };
 

@@ -2,11 +2,12 @@ import { describe, expect, it } from "vitest";
 import { createPki } from "../../../../../provider/clients/pki/create.js";
 import { desiredRevision } from "../../../../../provider/resources/hosted-control-plane/input.js";
 import { type Observed, planControlPlane, refreshed } from "../../../../../provider/resources/hosted-control-plane/plan.js";
+import { honestHostedControlPlane } from "../../../../../provider/resources/hosted-control-plane/resource.js";
 import { controlPlaneSchema } from "../../../../../provider/resources/hosted-control-plane/schema.js";
-import { validateControlPlane } from "../../../../../provider/resources/hosted-control-plane/validate.js";
 import { proposePlan } from "../../../../../provider/terraform/framework/plan.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
 import { testContext } from "../../../../support/fixtures/context.js";
+import { partial, problemsOf } from "../../../../support/fixtures/values.js";
 import { bundleText, controlPlaneConfig, controlPlaneInputOf, withDefaults } from "../../../../support/hosted/control-plane-config.js";
 
 const window = { days: null, hour: 3, duration_hours: 1, timezone: "UTC" };
@@ -19,7 +20,7 @@ const source = (hours: number) => ({
 
 async function stateOf(over: ObjectValue): Promise<ObjectValue> {
   const value = withDefaults(over);
-  const { revision } = await desiredRevision(value);
+  const { revision } = await desiredRevision(partial(value));
   return { ...value, id: "hcp-one-demo", revision, running_version: "1.36.3", pending: null, pending_count: 0 };
 }
 
@@ -27,7 +28,7 @@ async function plan(prior: ObjectValue | null, over: ObjectValue, observed: Obse
   const config = controlPlaneConfig(over);
   const held = { running: { a: "1.36.3" }, allReady: true, ...observed };
   const request = { prior, config, proposed: proposePlan(controlPlaneSchema, config, prior), private: held };
-  const { planned, diagnostics = [] } = await planControlPlane(request, context);
+  const { planned, diagnostics = [] } = await planControlPlane(partial(request), context);
   return { planned, codes: diagnostics.map(({ code }) => code) };
 }
 
@@ -120,7 +121,9 @@ it.each<[ObjectValue, string]>([
   [{ cert_names: ["a\nbasicConstraints = CA:TRUE"] }, "a host name or an IP address"],
   [{ endpoint_addresses: [] }, "is empty"],
   [{ replicas: 2 }, "one of 1, 3, 5"],
-  [{ pki: "{}" }, "is not the bundle"],
-])("validation refuses %j", (over, words) => {
-  expect(validateControlPlane(controlPlaneConfig(over)).map(({ detail }) => detail)).toEqual([expect.stringContaining(words)]);
+  [{ pki: "{}" }, "pki must be the bundle"],
+])("validation refuses %j", async (over, words) => {
+  expect((await problemsOf(honestHostedControlPlane, controlPlaneConfig(over))).map(({ detail }) => detail)).toEqual([
+    expect.stringContaining(words),
+  ]);
 });

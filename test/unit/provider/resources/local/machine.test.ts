@@ -3,6 +3,7 @@ import { honestLocalMachine as machine } from "../../../../../provider/resources
 import { machineSpec, withMachine } from "../../../../../provider/resources/local/machine-schema.js";
 import { isUnknown, unknown } from "../../../../../provider/terraform/framework/value.js";
 import { planOf, problems, stateOf } from "../../../../support/fixtures/local-resource.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 const config = {
   cluster: "demo",
@@ -85,14 +86,14 @@ describe("state", () => {
     diskIds: ["disk-bb", "disk-aa"],
   };
   it("keeps the order of disks and a null that means none", () => {
-    expect(withMachine({ ...state, disk_ids: ["disk-aa", "disk-bb"] }, seen).disk_ids).toEqual(["disk-aa", "disk-bb"]);
-    expect(withMachine({ ...state, disk_ids: null }, { ...seen, diskIds: [] }).disk_ids).toBeNull();
+    expect(withMachine(partial({ ...state, disk_ids: ["disk-aa", "disk-bb"] }), seen).disk_ids).toEqual(["disk-aa", "disk-bb"]);
+    expect(withMachine(partial({ ...state, disk_ids: null }), { ...seen, diskIds: [] }).disk_ids).toBeNull();
   });
   it("shows a disk that was attached or detached outside Terraform", () => {
-    expect(withMachine({ ...state, disk_ids: ["disk-aa"] }, seen).disk_ids).toEqual(["disk-bb", "disk-aa"]);
+    expect(withMachine(partial({ ...state, disk_ids: ["disk-aa"] }), seen).disk_ids).toEqual(["disk-bb", "disk-aa"]);
   });
 });
 
 it("gives a worker's container its node's name", () => {
-  expect(machineSpec(workerState).nameFor("i-2")).toMatch(/^demo-blue-z1-0-[0-9a-f]{5}$/);
+  expect(machineSpec(partial(workerState)).nameFor("i-2")).toMatch(/^demo-blue-z1-0-[0-9a-f]{5}$/);
 });

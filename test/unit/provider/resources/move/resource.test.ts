@@ -115,7 +115,7 @@ it("refuses its delete while the migration is unfinished, and the next create co
 });
 
 it.each<[ObjectValue, string]>([
-  [{ to: { kind: "adopted" } }, 'to.kind is "adopted". Allowed: dedicated, hosted.'],
+  [{ to: { kind: "adopted" } }, 'to.kind is "adopted"; it must be one of dedicated, hosted.'],
   [{ to: { kind: "hosted", shard: "eu" } }, 'to.replicas is required if to.kind is "hosted".'],
   [{ to: { kind: "dedicated", addresses: {} } }, "One of the two places must be hosted"],
   [{ from: { kind: "hosted", shard: "eu" } }, 'from.shard and to.shard are both "eu"'],

@@ -1,11 +1,13 @@
 // The API stops during a node's removal. That is normal in a full destroy: nothing orders control plane machines after the other
 // memberships, and the last API server outlives the quorum of its etcd.
+
 import { describe, expect, it } from "vitest";
 import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
 import { type Failure, failed, ok } from "../../../../../provider/clients/kube/outcome.js";
 import { deleteNode } from "../../../../../provider/resources/node/delete.js";
 import { clusterRunState } from "../../../../../provider/resources/shared/session.js";
 import { testContext } from "../../../../support/fixtures/context.js";
+import { partial } from "../../../../support/fixtures/values.js";
 import { testClock } from "../../../../support/harness/clock.js";
 
 const silence: Failure = { kind: "unreachable", message: "connection refused" };
@@ -47,7 +49,10 @@ async function destroy(role: string, marks: object, fault: Fault, tornDown = fal
     access,
   };
   const begun = clock.now();
-  const { state, diagnostics = [] } = await deleteNode({ prior, private: { how: "leave", gen: "g", ...marks } }, { ...context, once });
+  const { state, diagnostics = [] } = await deleteNode(partial({ prior, private: { how: "leave", gen: "g", ...marks } }), {
+    ...context,
+    once,
+  });
   return { gone: state === null, words: diagnostics.map(({ detail }) => detail).join(), served, seconds: (clock.now() - begun) / 1000 };
 }
 

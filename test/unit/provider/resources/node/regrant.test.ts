@@ -1,4 +1,5 @@
 // A worker whose kubelet certificate expired while it was off, against a fake API.
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { writeMarker } from "../../../../../provider/clients/kube/marker.js";
 import { join } from "../../../../../provider/cluster/lifecycle/membership/join.js";
@@ -9,6 +10,7 @@ import type { ObjectValue } from "../../../../../provider/terraform/framework/va
 import { type FakeCluster, fakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { kubeNode } from "../../../../support/fixtures/kube-node.js";
+import { partial } from "../../../../support/fixtures/values.js";
 import { testClock } from "../../../../support/harness/clock.js";
 
 let cluster: FakeCluster;
@@ -35,7 +37,7 @@ beforeEach(async () => {
 afterEach(() => cluster.close());
 
 const place = (ready: boolean, endsInSec: number, machineId = "i-1"): void => {
-  const { nodeName } = nodeInput(state);
+  const { nodeName } = nodeInput(partial(state));
   const items = { "kubelet-client": { not_after: new Date(Date.now() + endsInSec * 1000).toISOString() } };
   const look = {
     ready,
@@ -57,7 +59,7 @@ describe("a membership", () => {
   ])("is %s (Ready %s, certificate expires in %d s, machine %s)", async (membership, ready, endsInSec, machineId) => {
     place(ready, endsInSec, machineId);
     const context = testContext();
-    const read = await readNode({ state, private: {} }, context);
+    const read = await readNode(partial({ state, private: {} }), context);
     expect(read.state?.membership).toBe(membership);
     await clusterClient(context, cluster.access).close();
   });
@@ -72,11 +74,14 @@ describe("joining", () => {
     const client = clusterClient(testContext(), cluster.access);
     const clock = testClock();
     const options = { clock, deadline: clock.now() + 700, signal: new AbortController().signal, log: () => undefined, everyMs: 100 };
-    const joined = await join(client, nodeInput(state), "abcd", options);
+    const joined = await join(client, nodeInput(partial(state)), "abcd", options);
     expect(joined.ok).toBe(false);
     expect(grants()).toHaveLength(count);
     if (count)
-      expect(grants()[0]).toMatchObject({ "honest-paas.dev/node": nodeInput(state).nodeName, "honest-paas.dev/machine-id": "i-1" });
+      expect(grants()[0]).toMatchObject({
+        "honest-paas.dev/node": nodeInput(partial(state)).nodeName,
+        "honest-paas.dev/machine-id": "i-1",
+      });
     await client.close();
   });
 });

@@ -4,6 +4,7 @@ import { removalPlanFrom } from "../../../../../provider/resources/node/private-
 import { honestNode } from "../../../../../provider/resources/node/resource.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
 import { isUnknown, unknown } from "../../../../../provider/terraform/framework/value.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 const prior: ObjectValue = {
   cluster: "demo",
@@ -18,7 +19,7 @@ const prior: ObjectValue = {
 };
 const worker: ObjectValue = { ...prior, name: "demo-w-a-0", role: "worker", node_name: "demo-w-a-0-aaaaa" };
 const plan = (before: ObjectValue | null, proposed: ObjectValue | null, seen: Record<string, unknown> = {}, gone = false) =>
-  planNode({ prior: before, config: proposed, proposed, private: seen }, gone);
+  planNode(partial({ prior: before, config: proposed, proposed, private: seen }), gone);
 
 describe("the private state that Plan passes to Delete", () => {
   it.each<[string, ReturnType<typeof plan>, ReturnType<typeof removalPlanFrom>]>([

@@ -1,9 +1,11 @@
 // A control plane node is restored from a snapshot while its API server responds but has no etcd.
+
 import { expect, it } from "vitest";
 import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
 import { failed } from "../../../../../provider/clients/kube/outcome.js";
 import { deleteNode } from "../../../../../provider/resources/node/delete.js";
 import { testContext } from "../../../../support/fixtures/context.js";
+import { partial } from "../../../../support/fixtures/values.js";
 import { testClock } from "../../../../support/harness/clock.js";
 
 const broken = async () => failed({ kind: "status", status: 500, reason: "InternalError", message: "etcdserver: no leader" });
@@ -13,7 +15,7 @@ const destroy = (marks: object) => {
   const context = testContext({ clock: testClock() });
   const once = <T>(key: string, make: () => T): T => (key.startsWith("cluster/client/") ? (client as T) : context.once(key, make));
   return deleteNode(
-    {
+    partial({
       prior: {
         cluster: "demo",
         name: "a",
@@ -29,7 +31,7 @@ const destroy = (marks: object) => {
         access: { endpoint: "https://x", ca_bundle: "", client_ca_cert: "", client_ca_key: "" },
       },
       private: { how: "replace", gen: "g", complete: true, members: ["a"], ...marks },
-    },
+    }),
     { ...context, once },
   );
 };

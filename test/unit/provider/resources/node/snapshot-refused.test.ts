@@ -1,4 +1,5 @@
 // The state in which the first control plane node is left when the snapshot before an upgrade fails.
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { writeMarker } from "../../../../../provider/clients/kube/marker.js";
 import { deleteNode } from "../../../../../provider/resources/node/delete.js";
@@ -6,6 +7,7 @@ import { clusterClient } from "../../../../../provider/resources/shared/session.
 import { type FakeCluster, fakeCluster } from "../../../../support/fakes/kube/cluster.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { kubeNode } from "../../../../support/fixtures/kube-node.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 let cluster: FakeCluster;
 
@@ -24,7 +26,7 @@ const place = (report: Readonly<Record<string, string>>): void => {
 };
 const destroy = (context = testContext()) =>
   deleteNode(
-    {
+    partial({
       prior: {
         cluster: "demo",
         name: "a",
@@ -39,7 +41,7 @@ const destroy = (context = testContext()) =>
         access: { ...cluster.access },
       },
       private: { how: "replace", gen: "g", complete: true, version: "1.37.2", members: ["a"] },
-    },
+    }),
     context,
   );
 const lease = () => cluster.object("apis/coordination.k8s.io/v1/leases", "honest-paas-roll", "kube-system")?.spec;

@@ -10,6 +10,7 @@ import { proposePlan } from "../../../../../provider/terraform/framework/plan.js
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { kubeadmPki, openssl } from "../../../../support/fixtures/kubeadm-pki.js";
+import { partial } from "../../../../support/fixtures/values.js";
 import { testClock } from "../../../../support/harness/clock.js";
 
 const folder = kubeadmPki();
@@ -55,7 +56,7 @@ it("publishes an RSA service account key", async () => {
 });
 
 it("rotates to EC keys, whose certificates a node with only the RSA CA accepts", async () => {
-  const { next } = createNewCas(await create(config), { number: 1, state: "create" }, 24);
+  const { next } = createNewCas(partial(await create(config)), { number: 1, state: "create" }, 24);
   const material = JSON.parse(String(next)) as RotationMaterial;
   const { chain, key } = rotationSet(material, "promote").authorities.client_ca;
   expect(await verified(material.fresh.client_ca.cert + chain, key ?? "")).toBe("leaf.crt: OK");

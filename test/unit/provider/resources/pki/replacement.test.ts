@@ -6,6 +6,7 @@ import { proposePlan } from "../../../../../provider/terraform/framework/plan.js
 import type { Context } from "../../../../../provider/terraform/framework/resource.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
 import { testContext } from "../../../../support/fixtures/context.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -68,5 +69,5 @@ it.each<[boolean, ObjectValue, readonly string[]]>([
   [true, { uid: "1" }, []],
   [false, { uid: unknown }, []],
 ])("honest_barrier (ready: %s) judges the CAs of %j", (complete, proposed, expected) => {
-  expect(otherCasRefusal({ cluster: "demo", uid: "1", complete }, proposed).map(({ code }) => code)).toEqual(expected);
+  expect(otherCasRefusal(partial({ cluster: "demo", uid: "1", complete }), partial(proposed)).map(({ code }) => code)).toEqual(expected);
 });

@@ -13,6 +13,7 @@ import type { Context, Private } from "../../../../../provider/terraform/framewo
 import { isUnknown, type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
 import { testContext } from "../../../../support/fixtures/context.js";
 import { healthy } from "../../../../support/fixtures/facts.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 const base = { cluster: "demo", endpoint: "https://127.0.0.1:1" };
 const step = (state: string, number = 1) => ({ ...base, rotation: { number, state } });
@@ -220,7 +221,8 @@ describe("what else may happen in the middle", () => {
       },
     };
     await honestPki.read({ state, private: {} }, noting);
-    for (const server_name of [state.server_name, null]) await clusterFacts(noting, accessFrom({ access: { ...state, server_name } }));
+    for (const server_name of [state.server_name, null])
+      await clusterFacts(noting, accessFrom(partial({ access: { ...state, server_name } })));
     const [pki, same, byHost] = asked.filter((key) => key.startsWith("cluster/facts/"));
     expect(pki).toBe(same);
     expect(pki).not.toBe(byHost);

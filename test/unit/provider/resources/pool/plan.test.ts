@@ -2,10 +2,12 @@ import { gunzipSync } from "node:zlib";
 import { beforeAll, describe, expect, it } from "vitest";
 import { userDataOf } from "../../../../../provider/cluster/autoscaling/user-data.js";
 import { parseSpec } from "../../../../../provider/composite/input.js";
+import { poolCloud } from "../../../../../provider/resources/pool/cloud.js";
 import { bootOf, documentOf, renderBootTemplate } from "../../../../../provider/resources/pool/input.js";
 import { planPool } from "../../../../../provider/resources/pool/plan.js";
-import { validatePool } from "../../../../../provider/resources/pool/validate.js";
+import { machinePool } from "../../../../../provider/resources/pool/resource.js";
 import { type ObjectValue, unknown } from "../../../../../provider/terraform/framework/value.js";
+import { partial, problemsOf } from "../../../../support/fixtures/values.js";
 import { runningCluster } from "../../../../support/spec-changes/planner.js";
 
 let pool: ObjectValue;
@@ -24,18 +26,20 @@ beforeAll(async () => {
   const inventory = await runningCluster(spec);
   const planned = inventory["group/web/pool"]?.current?.attributes ?? {};
   worker = inventory["group/web/a/0/boot"]?.current?.attributes ?? {};
-  pool = { ...planned, boot_template: renderBootTemplate(planned), machines: ["a", "b"], pending: null, pending_count: 0 };
+  pool = { ...planned, boot_template: renderBootTemplate(partial(planned)), machines: ["a", "b"], pending: null, pending_count: 0 };
 });
 
 const plan = (prior: ObjectValue, change: ObjectValue = {}, held = {}) => {
   const proposed = { ...prior, ...change };
-  return planPool({ prior, proposed, config: proposed, private: held });
+  return planPool(partial({ prior, proposed, config: proposed, private: held }));
 };
 const codes = ({ diagnostics = [] }: ReturnType<typeof plan>) => diagnostics.map(({ code }) => code);
 
 it("gives an elastic machine the user-data of a worker, apart from its name, revision and token", () => {
   const text = (userData: unknown): string => gunzipSync(Buffer.from(String(userData), "base64")).toString();
-  const elastic = text(userDataOf(bootOf(pool).template, { name: "demo-web-a-x7k2pq", zone: "a", token: "abcdef.0123456789abcdef" }));
+  const elastic = text(
+    userDataOf(bootOf(partial(pool)).template, { name: "demo-web-a-x7k2pq", zone: "a", token: "abcdef.0123456789abcdef" }),
+  );
   const expected = text(worker.user_data)
     .replace('"name":"demo-web-a-0"', '"name":"demo-web-a-x7k2pq"')
     .replace(String(worker.release), String(pool.release))
@@ -45,8 +49,8 @@ it("gives an elastic machine the user-data of a worker, apart from its name, rev
 
 it("stores no private key, seed or token in the cluster", () => {
   const { token_seed: seed } = JSON.parse(String(pool.pki)) as { token_seed: string };
-  expect(JSON.stringify(documentOf(pool))).not.toMatch(new RegExp(`-----BEGIN PRIVATE KEY|${seed}|"token":"\\w{6}\\.\\w{16}"`));
-  expect(documentOf(pool).maxSize).toBe(4);
+  expect(JSON.stringify(documentOf(partial(pool)))).not.toMatch(new RegExp(`-----BEGIN PRIVATE KEY|${seed}|"token":"\\w{6}\\.\\w{16}"`));
+  expect(documentOf(partial(pool)).maxSize).toBe(4);
 });
 
 it("keeps the template of an older release until an input of it changes", () => {
@@ -93,6 +97,6 @@ it.each([
   [{ cloud: "gce" }, 'cloud is "gce", which has no elastic machines.'],
   [{ zones: {} }, "zones is empty; list at least one zone."],
   [{ pki: "text" }, "pki is not a bundle of honest_pki. Set it to the bundle attribute of honest_pki, unchanged."],
-])("rejects %j", (change, detail) => {
-  expect(validatePool({ ...pool, ...change }).map((one) => one.detail)).toEqual([detail]);
+])("rejects %j", async (change, detail) => {
+  expect((await problemsOf(machinePool(poolCloud), { ...pool, ...change })).map((one) => one.detail)).toEqual([detail]);
 });

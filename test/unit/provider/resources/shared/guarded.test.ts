@@ -4,6 +4,7 @@ import { loadProvider } from "../../../../../provider/provider.js";
 import { accessFrom } from "../../../../../provider/resources/shared/access.js";
 import { type ObjectValue, Unknown } from "../../../../../provider/terraform/framework/value.js";
 import { testContext } from "../../../../support/fixtures/context.js";
+import { partial } from "../../../../support/fixtures/values.js";
 
 const provider = await loadProvider();
 const all = [...provider.resources, ...provider.ephemeralResources];
@@ -58,7 +59,7 @@ describe("content", () => {
   it("of access is canonical when it is used", () => {
     const saved = (pem: string) => `\ufeff${pem.replaceAll("\n", "\r\n")}`;
     const access = { endpoint: "https://a", ca_bundle: saved(cert), client_ca_cert: saved(cert), client_ca_key: saved(key) };
-    const used = accessFrom({ access });
+    const used = accessFrom(partial({ access }));
     expect([used.ca_bundle, used.client_ca_cert, used.client_ca_key === key]).toEqual([cert, cert, true]);
   });
 });

@@ -5,6 +5,7 @@ import { describeLeaving, shutDown } from "../../../../../../provider/cluster/li
 import type { VoterState } from "../../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { nodeInput } from "../../../../../../provider/resources/node/schema.js";
 import { kubeNode } from "../../../../../support/fixtures/kube-node.js";
+import { partial } from "../../../../../support/fixtures/values.js";
 import { testClock } from "../../../../../support/harness/clock.js";
 
 it.each<[string, Record<string, VoterState>, RegExp]>([
@@ -33,7 +34,7 @@ it.each<[string, number, object | null]>([
     return ok(["b", "c"].map((name) => kubeNode(name, { etcd: { at, members } })));
   };
   const client = { list, get: async () => ok(undefined), patch: async () => ok({}), now: clock.now } as unknown as KubeClient;
-  const node = nodeInput({ name: "a", role: "control-plane", vm_id: "i-a", access: {} });
+  const node = nodeInput(partial({ name: "a", role: "control-plane", vm_id: "i-a", access: {} }));
   const removal = { client, node, clock, deadline: began + 1_500, signal: new AbortController().signal, log: () => undefined };
   const out = await shutDown(removal);
   expect(out).toMatchObject({ ok: true, value: wanted });
@@ -55,7 +56,7 @@ describe.each(["goes on", "ends"])("an agent does not respond and the API %s", (
     let looks = 0;
     const list = async () => (looks++ > 0 && api === "ends" ? failed({ kind: "unreachable", message: "no answer" }) : ok(nodes));
     const client = { list, get: async () => ok(undefined), patch: async () => ok({}), now: clock.now } as unknown as KubeClient;
-    const node = nodeInput({ name: "a", role: "control-plane", vm_id: "i-a", members: configured, access: {} });
+    const node = nodeInput(partial({ name: "a", role: "control-plane", vm_id: "i-a", members: configured, access: {} }));
     const out = shutDown({
       client,
       node,

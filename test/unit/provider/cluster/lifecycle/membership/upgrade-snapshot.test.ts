@@ -3,20 +3,23 @@ import { isFirstUpgradeStep, snapshotCandidates } from "../../../../../../provid
 import type { SnapshotsFacts } from "../../../../../../provider/cluster/lifecycle/rollout/facts.js";
 import { type NodeInput, nodeInput } from "../../../../../../provider/resources/node/schema.js";
 import { type FactsChange, healthy } from "../../../../../support/fixtures/facts.js";
+import { partial } from "../../../../../support/fixtures/values.js";
 
 const access = { endpoint: "https://x", ca_bundle: "", client_ca_cert: "", client_ca_key: "" };
 const node = (over: object = {}): NodeInput =>
-  nodeInput({
-    cluster: "demo",
-    name: "a",
-    role: "control-plane",
-    pool: "cp",
-    vm_id: "i-a",
-    release: "r1",
-    members: ["a", "b", "c"],
-    access,
-    ...over,
-  });
+  nodeInput(
+    partial({
+      cluster: "demo",
+      name: "a",
+      role: "control-plane",
+      pool: "cp",
+      vm_id: "i-a",
+      release: "r1",
+      members: ["a", "b", "c"],
+      access,
+      ...over,
+    }),
+  );
 
 it.each<[string, object, string | null, FactsChange, boolean]>([
   ["the first one", {}, "1.37.2", {}, true],

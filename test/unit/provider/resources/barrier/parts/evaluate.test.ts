@@ -5,6 +5,7 @@ import { hasUnknownPart, partFingerprints, partsToInstall } from "../../../../..
 import type { SystemPart } from "../../../../../../provider/resources/barrier/parts/part.js";
 import { type ObjectValue, unknown } from "../../../../../../provider/terraform/framework/value.js";
 import { testContext } from "../../../../../support/fixtures/context.js";
+import { partial } from "../../../../../support/fixtures/values.js";
 
 const part: SystemPart = {
   name: "sample",
@@ -18,7 +19,7 @@ const part: SystemPart = {
 };
 const core = {} as CoreInput;
 const digested = async (barrier: ObjectValue) => JSON.stringify(await partFingerprints([part], barrier, core, testContext()));
-const objectsOf = async (barrier: ObjectValue) => (await partsToInstall([part], barrier, core, testContext()))[0]?.objects;
+const objectsOf = async (barrier: ObjectValue) => (await partsToInstall([part], partial(barrier), core, testContext()))[0]?.objects;
 
 it("has no objects and adds nothing to the digest while it is off", async () => {
   expect(await digested({ size: 1 })).toBe("[]");
