@@ -1,14 +1,16 @@
-// honest_adoption, which exists while control_plane.move.from is "adopted".
-import { slotId } from "../blueprint/hosted.js";
 import { certNames } from "../blueprint/machine.js";
 import { adoptionOf, kubeadmServerName } from "../spec/adoption.js";
-import { access, type Place, pkiName } from "./honest-resources.js";
-import { type Args, ref, type VendorResource } from "./resource.js";
+import type { Arguments } from "./gen/arguments.js";
+import type { AccessArgs } from "./honest-resources.js";
+import { access, fromPki, type Place } from "./honest-resources.js";
+import { fromSlot } from "./hosted-resources.js";
+import type { VendorResource } from "./resource.js";
+import { honest } from "./typed.js";
 
 export const adoptionName = "adoption";
 
 /** The old endpoint answers throughout the migration; the new one only once a member serves. */
-export const oldAccess = (place: Place): Args => ({
+export const oldAccess = (place: Place): AccessArgs => ({
   ...access(place),
   endpoint: adoptionOf(place.spec)?.endpoint ?? null,
   server_name: kubeadmServerName,
@@ -19,10 +21,10 @@ export function adoptionResources(place: Place, onApiPath: readonly string[]): r
   const { spec, blueprint } = place;
   const [hosted] = blueprint.hosted;
   if (adoptionOf(spec) === null || hosted === undefined) return [];
-  const args = {
+  const args: Arguments["honest_adoption"] = {
     cluster: blueprint.cluster,
-    uid: ref(pkiName, "uid"),
-    sa_pub: ref(pkiName, "sa_pub"),
+    uid: fromPki("uid"),
+    sa_pub: fromPki("sa_pub"),
     version: blueprint.version,
     pod_ipv4_cidr: blueprint.podCidr,
     service_ipv4_cidr: blueprint.serviceCidr,
@@ -30,10 +32,10 @@ export function adoptionResources(place: Place, onApiPath: readonly string[]): r
     endpoint_name: blueprint.endpoint.name,
     endpoint_address: blueprint.endpoint.address,
     endpoint_port: blueprint.endpoint.port,
-    namespace: ref(slotId(hosted), "namespace"),
-    konnectivity_port: ref(slotId(hosted), "konnectivity_port"),
+    namespace: fromSlot(hosted, "namespace"),
+    konnectivity_port: fromSlot(hosted, "konnectivity_port"),
     old_access: oldAccess(place),
     access: access(place),
   };
-  return [{ type: "honest_adoption", name: adoptionName, args, dependsOn: onApiPath }];
+  return [honest("honest_adoption", adoptionName, args, { dependsOn: onApiPath })];
 }

@@ -5,9 +5,10 @@ import { findRelease } from "../spec/addon-catalogue.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
 import { poolName } from "../spec/original-name.js";
 import { computedJson, holdsReference } from "../spec/reference.js";
+import type { AddonArgs } from "./addons.js";
 import { addonResource } from "./addons.js";
 import type { Place } from "./honest-resources.js";
-import { present, type VendorResource } from "./resource.js";
+import type { VendorResource } from "./resource.js";
 
 /** One addon for each group, because honest_cluster does not see its groups. See docs/decisions/0055-system-parts.md. */
 export const devicePlugins = (place: Place): readonly VendorResource[] =>
@@ -22,12 +23,12 @@ export const devicePlugins = (place: Place): readonly VendorResource[] =>
       image: gpu.plugin_image,
       env: gpu.plugin_env,
     };
-    const args = present({
+    const args: AddonArgs = {
       addon_name: `device-plugin-${pool}`,
       catalogue_name: "nvidia-device-plugin",
       addon_version: gpu.plugin_version,
       configuration_values: holdsReference(values) ? computedJson(values) : canonicalJson(values),
-    });
+    };
     return [addonResource(place, `${groupId(pool)}/device-plugin`, args)];
   });
 

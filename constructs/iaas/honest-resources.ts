@@ -10,13 +10,25 @@ import { adoptionOf } from "../spec/adoption.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
 import { computed, hasReference } from "../spec/reference.js";
 import { chosenVersions } from "../spec/rules/components.js";
+import type { Arguments, Computed } from "./gen/arguments.js";
 import type { BootOutputs, Limits, Outputs } from "./mapping.js";
-import { type Arg, type Args, type Lifecycle, present, ref, text, type VendorResource } from "./resource.js";
+import type { In, Ref } from "./resource.js";
+import { type Arg, type Lifecycle, ref, text, type VendorResource } from "./resource.js";
+import type { Nested } from "./typed.js";
+import { asText, given, honest, outputsOf } from "./typed.js";
 
 export const pkiName = "pki";
 export const barrierName = "barrier";
 export const bootName = (member: Member): string => `${member.id}/boot`;
 export const nodeName = (member: Member): string => `${member.id}/node`;
+
+export const fromPki = outputsOf("honest_pki", pkiName);
+export const fromBoot = (member: Member, attribute: Computed["honest_boot"]): Ref => ref(bootName(member), attribute);
+
+type BootArgs = Arguments["honest_boot"];
+type NodeArgs = Arguments["honest_node"];
+export type BarrierArgs = Arguments["honest_barrier"];
+export type AccessArgs = Nested<NodeArgs["access"]>;
 
 /**
  * The API's URL for the host that runs Terraform. A public address is unknown at the first plan, until the cloud assigns it, so resources
@@ -32,40 +44,42 @@ export function endpointUrl({ endpoint }: Blueprint, publicHost: Arg | null): Ar
  * The endpoint and credentials come from the spec, an address and honest_pki, never from a machine. Workers use create_before_destroy, so
  * none of their dependencies may be part of the control plane.
  */
-export const access = ({ blueprint: { endpoint }, url }: Place): Args => ({
-  endpoint: url,
-  ...(endpoint.serverName === null ? {} : { server_name: endpoint.serverName }),
-  ca_bundle: ref(pkiName, "ca_bundle"),
-  client_ca_cert: ref(pkiName, "client_ca_cert"),
-  client_ca_key: ref(pkiName, "client_ca_key"),
-});
-
-export const pki = ({ spec, blueprint: { cluster, endpoint, certificates, protected: kept }, url }: Place): VendorResource => ({
-  type: "honest_pki",
-  name: pkiName,
-  args: present({
-    cluster,
-    endpoint: url,
+export const access = ({ blueprint: { endpoint }, url }: Place): AccessArgs =>
+  given({
+    endpoint: asText(url),
     server_name: endpoint.serverName,
-    ca_hours: certificates.caHours,
-    leaf_lifetime: certificates.lifetime,
-    ticket_minutes: certificates.ticketMinutes,
-    import_folder: adoptionOf(spec)?.pki_folder ?? null,
-    issuer_url: issuerUrlOf(spec),
-    rotation: certificates.rotation && { ...certificates.rotation },
-    encryption: spec.encryption_config && { ...encryptionStage(spec) },
-    service_account_rotation: spec.certificates.service_account_rotation && { ...spec.certificates.service_account_rotation },
-  }),
-  lifecycle: { preventDestroy: kept },
-});
+    ca_bundle: fromPki("ca_bundle"),
+    client_ca_cert: fromPki("client_ca_cert"),
+    client_ca_key: fromPki("client_ca_key"),
+  });
 
-const rosterOf = (members: readonly Member[]): Args => compactRoster(members.map((member) => member.name));
+export const pki = ({ spec, blueprint: { cluster, endpoint, certificates, protected: kept }, url }: Place): VendorResource =>
+  honest(
+    "honest_pki",
+    pkiName,
+    {
+      cluster,
+      endpoint: asText(url),
+      server_name: endpoint.serverName,
+      ca_hours: certificates.caHours,
+      leaf_lifetime: certificates.lifetime,
+      ticket_minutes: certificates.ticketMinutes,
+      import_folder: adoptionOf(spec)?.pki_folder ?? null,
+      issuer_url: issuerUrlOf(spec),
+      rotation: certificates.rotation && { ...certificates.rotation },
+      encryption: encryptionStage(spec),
+      service_account_rotation: spec.certificates.service_account_rotation && { ...spec.certificates.service_account_rotation },
+    },
+    { lifecycle: { preventDestroy: kept } },
+  );
+
+const rosterOf = (members: readonly Member[]): BootArgs["roster"] => compactRoster(members.map((member) => member.name));
 /** A worker waits for the versions of these. During a migration, a control plane machine still has the other machines as its peers. */
 function controlPlaneNames({ controlPlanes, hosted }: Blueprint, { role }: Member): readonly string[] {
   const target = role === "worker" ? hosted.find(({ isTarget }) => isTarget) : undefined;
   return (target?.members ?? controlPlanes).map(({ name }) => name);
 }
-const controlPlaneAddresses = (blueprint: Blueprint): Args =>
+const controlPlaneAddresses = (blueprint: Blueprint): Readonly<Record<string, string>> =>
   Object.fromEntries(blueprint.controlPlanes.map((member) => [member.name, member.address]));
 
 /** Number of the CA rotation whose old CAs are no longer trusted. */
@@ -84,60 +98,51 @@ export interface Place {
   readonly url: Arg;
 }
 
-interface RolloutArgs {
-  readonly roster: Args;
-  readonly late: Args;
-  readonly max_surge: number | null;
-  readonly max_unavailable: number | null;
-  readonly repair_after_minutes: number | null;
+interface RolloutArgs extends Required<Pick<BootArgs, "roster" | "max_surge" | "max_unavailable" | "repair_after_minutes">> {
+  readonly late: Omit<Nested<BootArgs["late"]>, "endpoint_address" | "pki">;
 }
 
-export function machine({ spec: { restore, ...spec } }: Pick<Member, "spec">): Args {
-  const whole = { ...spec, shape: { ...spec.shape }, ...(restore ? { restore: { ...restore } } : {}) };
-  return whole as unknown as Args;
+export function machine({ spec: { restore, ...spec } }: Pick<Member, "spec">): BootArgs["spec"] {
+  return { ...spec, shape: { ...spec.shape }, ...(restore ? { restore: { ...restore } } : {}) };
 }
 
 function boot(place: Place, member: Member, rollout: RolloutArgs): VendorResource {
   const { blueprint, limits } = place;
   const { move } = place.spec.control_plane;
-  return {
-    type: "honest_boot",
-    name: bootName(member),
-    args: present({
-      spec: machine(member),
-      late: { endpoint_address: member.endpointAddress, pki: ref(pkiName, "bundle"), ...rollout.late },
-      born: ref(pkiName, "born"),
-      joins: member.role === "control-plane" && move?.from === "hosted" ? true : null,
-      retired: retired(blueprint),
-      members: controlPlaneNames(blueprint, member),
-      roster: rollout.roster,
-      // The boot stage adds the control plane taint. With a duplicate, kubelet would fail to register.
-      taints: member.role === "worker" ? member.taints : [],
-      labels: member.labels,
-      roll: blueprint.roll,
-      max_surge: rollout.max_surge,
-      max_unavailable: rollout.max_unavailable,
-      repair_after_minutes: rollout.repair_after_minutes,
-      window: blueprint.window && { ...blueprint.window },
-      restore_source: member.role === "control-plane" && blueprint.restore ? { ...blueprint.restore } : null,
-      access: access(place),
-      network_cidr: place.spec.vpc_config.cidr,
-      balancer_detection_seconds: member.role === "control-plane" ? (limits.balancerDetectionSeconds ?? null) : null,
-      encoding: limits.userDataEncoding,
-      user_data_limit: limits.userDataBytes,
-    }),
-  };
+  return honest("honest_boot", bootName(member), {
+    spec: machine(member),
+    late: { endpoint_address: member.endpointAddress, pki: fromPki("bundle"), ...rollout.late },
+    born: fromPki("born"),
+    joins: member.role === "control-plane" && move?.from === "hosted" ? true : null,
+    retired: retired(blueprint),
+    members: controlPlaneNames(blueprint, member),
+    roster: rollout.roster,
+    // The boot stage adds the control plane taint. With a duplicate, kubelet would fail to register.
+    taints: member.role === "worker" ? member.taints : [],
+    labels: member.labels,
+    roll: blueprint.roll,
+    max_surge: rollout.max_surge,
+    max_unavailable: rollout.max_unavailable,
+    repair_after_minutes: rollout.repair_after_minutes,
+    window: blueprint.window && { ...blueprint.window },
+    restore_source: member.role === "control-plane" && blueprint.restore ? { ...blueprint.restore } : null,
+    access: access(place),
+    network_cidr: place.spec.vpc_config.cidr,
+    balancer_detection_seconds: member.role === "control-plane" ? (limits.balancerDetectionSeconds ?? null) : null,
+    encoding: limits.userDataEncoding,
+    user_data_limit: limits.userDataBytes,
+  });
 }
 
 export const controlPlaneBoot = (place: Place, member: ControlPlane): VendorResource =>
   boot(place, member, {
     roster: rosterOf(place.blueprint.controlPlanes),
-    late: {
+    late: given({
       address: member.address,
-      etcd_disk: place.outputs.diskDevice(member.disk),
-      ...(member.spec.api_server?.encryption || member.spec.api_server?.service_account ? { keyring: ref(pkiName, "keyring") } : {}),
+      etcd_disk: asText(place.outputs.diskDevice(member.disk)),
+      keyring: member.spec.api_server?.encryption || member.spec.api_server?.service_account ? fromPki("keyring") : null,
       members: controlPlaneAddresses(place.blueprint),
-    },
+    }),
     max_surge: null,
     max_unavailable: null,
     repair_after_minutes: null,
@@ -158,55 +163,51 @@ export function workerBootIn(place: Place, group: NodeGroup): (member: Member) =
   return (member) => ({ ...boot(place, member, rollout), lifecycle: inOrderOf(member) });
 }
 
-export const bootOutputs = (member: Member): BootOutputs => {
-  const from = bootName(member);
-  return {
-    instanceType: ref(from, "instance_type"),
-    image: ref(from, "image"),
-    rootDiskGib: ref(from, "root_disk_gib"),
-    userData: ref(from, "user_data"),
-  };
-};
+export const bootOutputs = (member: Member): BootOutputs => ({
+  instanceType: fromBoot(member, "instance_type"),
+  image: fromBoot(member, "image"),
+  rootDiskGib: fromBoot(member, "root_disk_gib"),
+  userData: fromBoot(member, "user_data"),
+});
 
 /** Kinds of blocks on the network path between the host that runs Terraform and the API. */
 export const apiPathKinds: readonly BlockKind[] = ["network", "subnet", "firewall", "address", "balancer"];
 
 /** Labels change in place, but a machine keeps its instance type until it is replaced. */
-const nodeLabels = ({ integration }: Blueprint, member: Member): Args =>
+const nodeLabels = ({ integration }: Blueprint, member: Member): Nested<NodeArgs["labels"]> =>
   integration !== null && member.labels[instanceTypeLabel] === member.spec.shape.instance_type
-    ? { ...member.labels, [instanceTypeLabel]: ref(bootName(member), "instance_type") }
+    ? { ...member.labels, [instanceTypeLabel]: fromBoot(member, "instance_type") }
     : member.labels;
 
-function node(place: Place, member: Member, address: Arg): VendorResource {
+function nodeArgs(place: Place, member: Member, address: Arg): NodeArgs {
   const { blueprint, outputs } = place;
   return {
-    type: "honest_node",
-    name: nodeName(member),
-    args: {
-      cluster: blueprint.cluster,
-      name: member.name,
-      role: member.role,
-      pool: member.pool,
-      vm_id: outputs.machineId(member.machine),
-      release: ref(bootName(member), "release"),
-      boot_stage: ref(bootName(member), "boot_stage"),
-      ...(member.spec.restore ? { etcd_number: ref(bootName(member), "etcd_number") } : {}),
-      address,
-      members: controlPlaneNames(blueprint, member),
-      labels: nodeLabels(blueprint, member),
-      taints: member.taints,
-      token_seed: ref(pkiName, "token_seed"),
-      access: access(place),
-      drain_timeout_sec: member.drainTimeoutSec,
-    },
+    cluster: blueprint.cluster,
+    name: member.name,
+    role: member.role,
+    pool: member.pool,
+    vm_id: asText(outputs.machineId(member.machine)),
+    release: fromBoot(member, "release"),
+    boot_stage: fromBoot(member, "boot_stage"),
+    etcd_number: member.spec.restore ? fromBoot(member, "etcd_number") : null,
+    address: asText(address),
+    members: controlPlaneNames(blueprint, member),
+    labels: nodeLabels(blueprint, member),
+    taints: member.taints,
+    token_seed: fromPki("token_seed"),
+    access: access(place),
+    drain_timeout_sec: member.drainTimeoutSec,
   };
 }
 
 /** Depends on the whole network path to the API, which its destroy still needs. */
-export const controlPlaneNode = (place: Place, member: ControlPlane, onApiPath: readonly string[]): VendorResource => {
-  const { args, ...rest } = node(place, member, member.address);
-  return { ...rest, args: { ...args, version: ref(bootName(member), "version") }, dependsOn: onApiPath };
-};
+export const controlPlaneNode = (place: Place, member: ControlPlane, onApiPath: readonly string[]): VendorResource =>
+  honest(
+    "honest_node",
+    nodeName(member),
+    { ...nodeArgs(place, member, member.address), version: fromBoot(member, "version") },
+    { dependsOn: onApiPath },
+  );
 
 const allBut = (all: number, some: number): number => (hasReference(some) ? computed`max(0, ${all} - ${some})` : Math.max(0, all - some));
 
@@ -216,71 +217,66 @@ export function workerNode(
   member: Member,
   besides: readonly string[],
 ): VendorResource {
-  const { args, ...rest } = node(place, member, place.outputs.machineAddress(member.machine));
-  const minReady = maxUnavailable === null ? {} : { min_ready: allBut(workers.length, maxUnavailable) };
-  return {
-    ...rest,
-    args: { ...args, ...minReady, ...present({ gpu_resource: member.gpuResource ?? null }) },
-    ...(besides.length ? { dependsOn: besides } : {}),
-    lifecycle: inOrderOf(member),
+  const args: NodeArgs = {
+    ...nodeArgs(place, member, place.outputs.machineAddress(member.machine)),
+    min_ready: maxUnavailable === null ? null : allBut(workers.length, maxUnavailable),
+    gpu_resource: member.gpuResource ?? null,
   };
+  return honest("honest_node", nodeName(member), args, { ...(besides.length ? { dependsOn: besides } : {}), lifecycle: inOrderOf(member) });
 }
 
-export function backupArgs({ backup: { target, ...rest } }: Blueprint): Args {
-  return present({ ...rest, target: target && { ...target, s3: present({ ...target.s3 }) } });
+export function backupArgs({ backup: { target, ...rest } }: Blueprint): Nested<BarrierArgs["backup"]> {
+  return given({ ...rest, target: target && { ...target, s3: given({ ...target.s3 }) } });
 }
 
-export function barrier(place: Place, everything: readonly string[], parts: Args): VendorResource {
+/** null for the default, so that a cluster on a cloud that routes pod traffic has no such argument. */
+function podTraffic({ podTraffic: wanted }: Limits): In<string> {
+  if (hasReference(wanted)) return computed`(${wanted} == "routed" ? null : ${wanted})`;
+  return wanted === "tunnelled" ? wanted : null;
+}
+
+export function barrier(place: Place, everything: readonly string[], parts: Partial<BarrierArgs>): VendorResource {
   const { blueprint, limits, outputs } = place;
   const workers = blueprint.groups.flatMap((group) => group.workers);
   const spread = blueprint.groups.filter(({ spreadOver }) => spreadOver.length > 1);
-  const kubeRouter = chosenVersions(place.spec).kube_router;
-  return {
-    type: "honest_barrier",
-    name: barrierName,
-    args: {
-      cluster: blueprint.cluster,
-      version: blueprint.version,
-      uid: ref(pkiName, "uid"),
-      pod_ipv4_cidr: blueprint.podCidr,
-      service_ipv4_cidr: blueprint.serviceCidr,
-      cni: blueprint.cni,
-      ...(kubeRouter === undefined ? {} : { kube_router_version: kubeRouter }),
-      boot_stages: blueprint.controlPlanes.map((member) => ref(bootName(member), "boot_stage")),
-      endpoint_name: blueprint.endpoint.name,
-      endpoint_port: blueprint.endpoint.port,
-      members: controlPlaneAddresses(blueprint),
-      workers: Object.fromEntries(
-        workers.map((member) => [
-          member.name,
-          {
-            vm_id: outputs.machineId(member.machine),
-            release: ref(bootName(member), "release"),
-            address: outputs.machineAddress(member.machine),
-            version: member.spec.version,
-          },
-        ]),
-      ),
-      ...(spread.length > 0 ? { worker_zones: Object.fromEntries(spread.map(({ name, spreadOver }) => [name, spreadOver])) } : {}),
-      token_seed: ref(pkiName, "token_seed"),
-      ...(blueprint.certificates.rotation === null ? {} : { rotation: ref(pkiName, "rotation_set") }),
-      ...(blueprint.restoreNumber !== 0 ? { restore_number: blueprint.restoreNumber } : {}),
-      certificate_lifetime: blueprint.certificates.lifetime,
-      certificate_renew_before: blueprint.certificates.renewBefore,
-      backup: backupArgs(blueprint),
-      self_heal: blueprint.selfHeal,
-      ...present({ release_channel: place.spec.upgrade_policy.release_channel }),
-      ...(blueprint.adminGroups.length > 0 ? { admin_groups: [...blueprint.adminGroups] } : {}),
-      ...(limits.podTraffic === "tunnelled" ? { pod_traffic: "tunnelled" } : {}),
-      ...(hasReference(limits.podTraffic)
-        ? { pod_traffic: computed`(${limits.podTraffic} == "routed" ? null : ${limits.podTraffic})` }
-        : {}),
-      ...parts,
-      access: access(place),
-      deletion_protection: blueprint.protected,
-      on_destroy_volumes: blueprint.onDestroyVolumes,
-    },
-    dependsOn: everything,
-    lifecycle: { preventDestroy: blueprint.protected },
+  const args: BarrierArgs = {
+    cluster: blueprint.cluster,
+    version: blueprint.version,
+    uid: fromPki("uid"),
+    pod_ipv4_cidr: blueprint.podCidr,
+    service_ipv4_cidr: blueprint.serviceCidr,
+    cni: blueprint.cni,
+    kube_router_version: chosenVersions(place.spec).kube_router ?? null,
+    boot_stages: blueprint.controlPlanes.map((member) => fromBoot(member, "boot_stage")),
+    endpoint_name: blueprint.endpoint.name,
+    endpoint_port: blueprint.endpoint.port,
+    members: controlPlaneAddresses(blueprint),
+    workers: Object.fromEntries(
+      workers.map((member) => [
+        member.name,
+        {
+          vm_id: asText(outputs.machineId(member.machine)),
+          release: fromBoot(member, "release"),
+          address: asText(outputs.machineAddress(member.machine)),
+          version: member.spec.version,
+        } satisfies Nested<Nested<BarrierArgs["workers"]>[string]>,
+      ]),
+    ),
+    worker_zones: spread.length > 0 ? Object.fromEntries(spread.map(({ name, spreadOver }) => [name, spreadOver])) : null,
+    token_seed: fromPki("token_seed"),
+    rotation: blueprint.certificates.rotation && fromPki("rotation_set"),
+    restore_number: blueprint.restoreNumber === 0 ? null : blueprint.restoreNumber,
+    certificate_lifetime: blueprint.certificates.lifetime,
+    certificate_renew_before: blueprint.certificates.renewBefore,
+    backup: backupArgs(blueprint),
+    self_heal: blueprint.selfHeal,
+    release_channel: place.spec.upgrade_policy.release_channel,
+    admin_groups: blueprint.adminGroups.length > 0 ? [...blueprint.adminGroups] : null,
+    pod_traffic: podTraffic(limits),
+    ...parts,
+    access: access(place),
+    deletion_protection: blueprint.protected,
+    on_destroy_volumes: blueprint.onDestroyVolumes,
   };
+  return honest("honest_barrier", barrierName, args, { dependsOn: everything, lifecycle: { preventDestroy: blueprint.protected } });
 }

@@ -1,8 +1,14 @@
 // honest_machine_pool of each autoscaled node group, with the resources that the cloud's mapping adds for it.
 import type { NodeGroup } from "../blueprint/blueprint.js";
-import { access, machine, nodeName, pkiName, retired } from "./honest-resources.js";
-import { present, ref, type VendorResource } from "./resource.js";
+import type { Arguments } from "./gen/arguments.js";
+import { access, fromPki, machine, nodeName, retired } from "./honest-resources.js";
+import type { VendorResource } from "./resource.js";
 import type { PartPlace } from "./system-part.js";
+import type { Nested } from "./typed.js";
+import { asTexts, honest } from "./typed.js";
+
+type PoolArgs = Arguments["honest_machine_pool"];
+type Zone = Nested<Nested<PoolArgs["zones"]>[string]>;
 
 export interface PoolResources {
   readonly vendor: readonly VendorResource[];
@@ -17,11 +23,11 @@ export function poolResources(place: PartPlace, group: NodeGroup): PoolResources
   const percentage = context.spec.node_groups[group.name]?.update_config.max_unavailable_percentage ?? null;
   const zones = elastic.zones.map(({ zone, endpointAddress, labels }) => [
     zone,
-    { endpoint_address: endpointAddress, labels, template: present(templates[zone] ?? {}) },
+    { endpoint_address: endpointAddress, labels, template: asTexts(templates[zone] ?? {}) } satisfies Zone,
   ]);
-  const args = present({
+  const args: PoolArgs = {
     spec: machine(elastic),
-    pki: ref(pkiName, "bundle"),
+    pki: fromPki("bundle"),
     retired: retired(blueprint),
     max_size: elastic.maxSize,
     zones: Object.fromEntries(zones),
@@ -37,14 +43,14 @@ export function poolResources(place: PartPlace, group: NodeGroup): PoolResources
     drain_timeout_sec: elastic.drainTimeoutSec,
     window: blueprint.window && { ...blueprint.window },
     cloud: mapping.name,
-    settings: present(settings),
-    credentials: present(credentials),
+    settings: asTexts(settings),
+    credentials: asTexts(credentials),
     network_cidr: place.spec.vpc_config.cidr,
     encoding: limits.userDataEncoding,
     user_data_limit: limits.userDataBytes,
     access: access(place),
-  });
+  };
   // Its machines are deleted before the control plane, and before the network, on which that depends.
   const dependsOn = [...resources.map(({ name }) => name), ...blueprint.controlPlanes.map(nodeName)];
-  return { vendor: resources, pool: { type: "honest_machine_pool", name: elastic.id, args, dependsOn } };
+  return { vendor: resources, pool: honest("honest_machine_pool", elastic.id, args, { dependsOn }) };
 }

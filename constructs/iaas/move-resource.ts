@@ -1,17 +1,22 @@
 // honest_move, which exists while control_plane.move is set.
-import { type HostedControlPlane, slotId } from "../blueprint/hosted.js";
+import type { HostedControlPlane } from "../blueprint/hosted.js";
 import { adoptionName, oldAccess } from "./adoption.js";
-import { access, bootName, type Place } from "./honest-resources.js";
-import { type Args, present, ref, type VendorResource } from "./resource.js";
+import type { Arguments } from "./gen/arguments.js";
+import { access, fromBoot, type Place } from "./honest-resources.js";
+import { fromSlot, managementAccess } from "./hosted-resources.js";
+import type { VendorResource } from "./resource.js";
+import { honest, outputsOf } from "./typed.js";
 
 export const moveName = "move";
 
-const inShard = (hosted: HostedControlPlane): Args => ({
+type MoveArgs = Arguments["honest_move"];
+
+const inShard = (hosted: HostedControlPlane): MoveArgs["to"] => ({
   kind: "hosted",
   shard: hosted.shard.name,
   replicas: hosted.members.length,
-  port_set: ref(slotId(hosted), "port_set"),
-  access: present({ ...hosted.shard.access }),
+  port_set: fromSlot(hosted, "port_set"),
+  access: managementAccess(hosted),
 });
 
 /**
@@ -23,14 +28,14 @@ export function moveResources(place: Place, after: readonly string[]): readonly 
   const { move } = spec.control_plane;
   if (move === null) return [];
   const addresses = Object.fromEntries(blueprint.controlPlanes.map(({ name, address }) => [name, address]));
-  const sideOf = (isTarget: boolean): Args => {
+  const sideOf = (isTarget: boolean): MoveArgs["to"] => {
     const hosted = blueprint.hosted.find((one) => one.isTarget === isTarget);
     if (hosted) return inShard(hosted);
     return move.from === "adopted"
-      ? { kind: "adopted", addresses: ref(adoptionName, "control_plane_addresses") }
+      ? { kind: "adopted", addresses: outputsOf("honest_adoption", adoptionName)("control_plane_addresses") }
       : { kind: "dedicated", addresses };
   };
-  const args = {
+  const args: MoveArgs = {
     cluster: blueprint.cluster,
     version: blueprint.version,
     endpoint_name: blueprint.endpoint.name,
@@ -39,9 +44,7 @@ export function moveResources(place: Place, after: readonly string[]): readonly 
     access: move.from === "adopted" ? oldAccess(place) : access(place),
     from: sideOf(false),
     to: sideOf(true),
-    ...(spec.control_plane.mode === "dedicated"
-      ? { boot_stages: blueprint.controlPlanes.map((one) => ref(bootName(one), "boot_stage")) }
-      : {}),
+    boot_stages: spec.control_plane.mode === "dedicated" ? blueprint.controlPlanes.map((one) => fromBoot(one, "boot_stage")) : null,
   };
-  return [{ type: "honest_move", name: moveName, args, dependsOn: after }];
+  return [honest("honest_move", moveName, args, { dependsOn: after })];
 }

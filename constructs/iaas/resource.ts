@@ -32,6 +32,9 @@ export interface Text {
 export type Arg = null | string | number | boolean | Ref | Text | readonly Arg[] | { readonly [key: string]: Arg };
 export type Args = Readonly<Record<string, Arg>>;
 
+/** An argument of a known type. */
+export type In<T> = T | Ref | Text | null;
+
 export interface Lifecycle {
   readonly createBeforeDestroy?: boolean;
   readonly preventDestroy?: boolean;

@@ -1,7 +1,6 @@
 // How a spec turns on a system part of honest_barrier.
-import type { Place } from "./honest-resources.js";
+import type { BarrierArgs, Place } from "./honest-resources.js";
 import type { Context, Mapping } from "./mapping.js";
-import type { Args } from "./resource.js";
 
 export interface PartPlace extends Place {
   readonly mapping: Mapping;
@@ -10,9 +9,9 @@ export interface PartPlace extends Place {
 
 export interface PartArguments {
   /** Every attribute of honest_barrier that `args` can set. A change of one is applied in place. */
-  readonly attributes: readonly string[];
+  readonly attributes: readonly (keyof BarrierArgs)[];
   /** Keys, at any depth, whose values are credentials. The preview leaves them out. */
   readonly secrets?: readonly string[];
   /** Empty or null while the part is off. It must not depend on node groups, because honest_cluster does not see them. */
-  readonly args: (place: PartPlace) => Args;
+  readonly args: (place: PartPlace) => Partial<BarrierArgs>;
 }

@@ -9,6 +9,7 @@ const tsx = [process.execPath, "--import", "tsx"];
 const generators = [
   [...tsx, "test/tools/generate-spec.ts"],
   ["python3", "cloud-init/build/pack-cloud-init.py"],
+  [...tsx, "test/tools/generate-arguments.ts"],
   [...tsx, "test/tools/generate-docs.ts"],
   [...tsx, "test/tools/generate-firewall.ts"],
   [...tsx, "test/tools/generate-limits.ts"],

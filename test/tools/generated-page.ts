@@ -1,4 +1,4 @@
-// Markdown helpers shared by the generators of docs/reference.
+// Helpers that the generators share, mostly for the Markdown of docs/reference.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 

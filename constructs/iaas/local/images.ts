@@ -4,6 +4,7 @@ import { imageReference } from "../../spec/component-images.js";
 import type { ClusterSpec } from "../../spec/gen/spec.js";
 import { catalogueImages } from "../catalogue.js";
 import type { VendorResource } from "../resource.js";
+import { honest } from "../typed.js";
 import { managerImages } from "./api.js";
 
 const name = "shared/images";
@@ -19,7 +20,7 @@ const wantedImages = (spec: ClusterSpec): readonly string[] => [
 /** No resource without images, so that such a cluster has the same resources as ever. */
 export function imageResources(spec: ClusterSpec): readonly VendorResource[] {
   const images = [...new Map(wantedImages(spec).map((image) => [imageReference(image), image])).values()];
-  return images.length === 0 ? [] : [{ type: "honest_local_images", name, args: { cluster: spec.name, images } }];
+  return images.length === 0 ? [] : [honest("honest_local_images", name, { cluster: spec.name, images })];
 }
 
 /** For a machine: its pods must not start pulling while an image is still being built. */

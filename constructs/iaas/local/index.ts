@@ -5,8 +5,11 @@ import type { BalancerBlock } from "../../blueprint/block.js";
 import type { ClusterSpec } from "../../spec/gen/spec.js";
 import { plainBilling } from "../cost/billing.js";
 import { apiBackends, type GatewayBackend, gatewayListeners } from "../gateway-routes.js";
+import type { Arguments } from "../gen/arguments.js";
 import type { Mapping } from "../mapping.js";
-import { type Args, present, ref, text } from "../resource.js";
+import type { In } from "../resource.js";
+import { ref, text } from "../resource.js";
+import { asText, honest } from "../typed.js";
 import { privateAccessOpen } from "../unenforced.js";
 import { apiAccess, apiResources } from "./api.js";
 import { afterImages, imageResources } from "./images.js";
@@ -16,11 +19,11 @@ function settings(spec: ClusterSpec) {
   return spec.iaas.local;
 }
 
-const targets = (backends: readonly GatewayBackend[]): Args =>
+const targets = (backends: readonly GatewayBackend[]): Readonly<Record<string, In<string>>> =>
   Object.fromEntries(backends.map(({ name, address, port }) => [name, text(address, ":", port)]));
 
 /** The load balancer joins the management networks, and is the only link between them and the cluster's. */
-function gatewayArgs(block: BalancerBlock): Args {
+function gatewayArgs(block: BalancerBlock): Partial<Arguments["honest_local_balancer"]> {
   if (block.gateways === undefined) return {};
   const listeners = gatewayListeners(block).map(({ name, port, backends }) => [name, { port, backends: targets(backends) }]);
   return { listeners: Object.fromEntries(listeners), other_network_ids: block.gateways.map(({ networkId }) => networkId) };
@@ -69,61 +72,54 @@ export const local: Mapping = {
     network: (block, { spec }) => {
       if (block.existing !== null) return [];
       const { internal, mtu } = settings(spec);
-      return [
-        {
-          type: "honest_local_network",
-          name: block.id,
-          args: present({ cluster: spec.name, name: block.name, cidr: block.cidr, internal, mtu }),
-        },
-      ];
+      return [honest("honest_local_network", block.id, { cluster: spec.name, name: block.name, cidr: block.cidr, internal, mtu })];
     },
     subnet: () => [],
     firewall: () => [],
     address: () => [],
     disk: (block, { spec }) => [
-      {
-        type: "honest_local_disk",
-        name: block.id,
-        args: { cluster: spec.name, name: block.name, size_gib: block.sizeGib, zone: block.zone },
+      honest(
+        "honest_local_disk",
+        block.id,
+        { cluster: spec.name, name: block.name, size_gib: block.sizeGib, zone: block.zone },
         // A local disk cannot be resized. Another size would replace all etcd disks at once.
-        lifecycle: { ignoreChanges: ["size_gib"] },
-      },
+        { lifecycle: { ignoreChanges: ["size_gib"] } },
+      ),
     ],
     machine: (block, { spec, boot, idOf }) => {
       const from = boot(block.id);
       return [
-        {
-          type: "honest_local_machine",
-          name: block.id,
-          args: present({
+        honest(
+          "honest_local_machine",
+          block.id,
+          {
             cluster: spec.name,
             name: block.name,
-            network_id: idOf("network"),
+            network_id: asText(idOf("network")),
             address: block.address,
             zone: block.zone,
-            image: from.image,
-            instance_type: from.instanceType,
-            root_disk_gib: from.rootDiskGib,
-            user_data_base64: from.userData,
+            image: asText(from.image),
+            instance_type: asText(from.instanceType),
+            root_disk_gib: from.rootDiskGib as In<number>,
+            user_data_base64: asText(from.userData),
             // A worker chooses its own host name, because its replacement runs alongside it under the same name.
             hostname: block.address === null ? null : block.name,
             disk_ids: block.disks.length ? block.disks.map((disk) => ref(disk, "id")) : null,
-          }),
-          lifecycle: { createBeforeDestroy: block.successorFirst },
-          ...afterImages(spec),
-        },
+          },
+          { lifecycle: { createBeforeDestroy: block.successorFirst }, ...afterImages(spec) },
+        ),
       ];
     },
     balancer: (block, { spec, idOf }) => {
       const { published_port, published_address } = settings(spec);
       return [
-        {
-          type: "honest_local_balancer",
-          name: block.id,
-          args: {
+        honest(
+          "honest_local_balancer",
+          block.id,
+          {
             cluster: spec.name,
             name: block.name,
-            network_id: idOf("network"),
+            network_id: asText(idOf("network")),
             address: block.address,
             image: spec.control_plane.image,
             port: block.port,
@@ -134,8 +130,8 @@ export const local: Mapping = {
           },
           // HAProxy behaves the same in every image. After a version change, the load balancer's update would be in the same apply as the
           // replacement of the control plane nodes, and would wait for all of them.
-          lifecycle: { ignoreChanges: ["image"] },
-        },
+          { lifecycle: { ignoreChanges: ["image"] } },
+        ),
       ];
     },
   },

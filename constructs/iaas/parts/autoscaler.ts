@@ -1,8 +1,7 @@
-// Passes the spec's autoscaler to honest_barrier.
-import { present } from "../resource.js";
 import type { PartArguments } from "../system-part.js";
+import { given } from "../typed.js";
 
 export const autoscaler: PartArguments = {
   attributes: ["autoscaler"],
-  args: ({ spec }) => ({ autoscaler: spec.autoscaler && present({ ...spec.autoscaler }) }),
+  args: ({ spec }) => ({ autoscaler: spec.autoscaler && given({ ...spec.autoscaler }) }),
 };

@@ -1,13 +1,16 @@
 // The settings of Cilium and Calico on honest_barrier.
 import { isChartCni } from "../../spec/pod-networks.js";
-import { present } from "../resource.js";
 import type { PartArguments } from "../system-part.js";
+import { given } from "../typed.js";
 
 export const podNetwork: PartArguments = {
   attributes: ["cni_version", "cni_values", "cni_mirror"],
   args({ spec: { kubernetes_network_config: network, mirror } }) {
     if (!isChartCni(network.cni)) return {};
-    const charts = mirror.binaries === null ? null : present({ url: mirror.binaries, ca: mirror.ca });
-    return { cni_version: network.cni_version, cni_values: network.cni_values, cni_mirror: charts };
+    return {
+      cni_version: network.cni_version,
+      cni_values: network.cni_values,
+      cni_mirror: mirror.binaries === null ? null : given({ url: mirror.binaries, ca: mirror.ca }),
+    };
   },
 };
