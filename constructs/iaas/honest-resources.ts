@@ -98,7 +98,17 @@ export interface Place {
   readonly url: Arg;
 }
 
-interface RolloutArgs extends Required<Pick<BootArgs, "roster" | "max_surge" | "max_unavailable" | "repair_after_minutes">> {
+/** The arguments that a node group gives to the honest_boot of each worker and to its honest_machine_pool alike. */
+export const groupSettings = (group: NodeGroup) =>
+  ({
+    max_surge: group.maxSurge,
+    max_unavailable: group.maxUnavailable,
+    repair_after_minutes: group.repairAfterMinutes,
+  }) satisfies Partial<BootArgs> & Partial<Arguments["honest_machine_pool"]>;
+
+type GroupSettings = ReturnType<typeof groupSettings>;
+
+interface RolloutArgs extends Pick<BootArgs, "roster" | keyof GroupSettings> {
   readonly late: Omit<Nested<BootArgs["late"]>, "endpoint_address" | "pki">;
 }
 
@@ -106,24 +116,22 @@ export function machine({ spec: { restore, ...spec } }: Pick<Member, "spec">): B
   return { ...spec, shape: { ...spec.shape }, ...(restore ? { restore: { ...restore } } : {}) };
 }
 
-function boot(place: Place, member: Member, rollout: RolloutArgs): VendorResource {
+function boot(place: Place, member: Member, { late, roster, ...settings }: RolloutArgs): VendorResource {
   const { blueprint, limits } = place;
   const { move } = place.spec.control_plane;
   return honest("honest_boot", bootName(member), {
     spec: machine(member),
-    late: { endpoint_address: member.endpointAddress, pki: fromPki("bundle"), ...rollout.late },
+    late: { endpoint_address: member.endpointAddress, pki: fromPki("bundle"), ...late },
     born: fromPki("born"),
     joins: member.role === "control-plane" && move?.from === "hosted" ? true : null,
     retired: retired(blueprint),
     members: controlPlaneNames(blueprint, member),
-    roster: rollout.roster,
+    roster,
     // The boot stage adds the control plane taint. With a duplicate, kubelet would fail to register.
     taints: member.role === "worker" ? member.taints : [],
     labels: member.labels,
     roll: blueprint.roll,
-    max_surge: rollout.max_surge,
-    max_unavailable: rollout.max_unavailable,
-    repair_after_minutes: rollout.repair_after_minutes,
+    ...settings,
     window: blueprint.window && { ...blueprint.window },
     restore_source: member.role === "control-plane" && blueprint.restore ? { ...blueprint.restore } : null,
     access: access(place),
@@ -143,9 +151,6 @@ export const controlPlaneBoot = (place: Place, member: ControlPlane): VendorReso
       keyring: member.spec.api_server?.encryption || member.spec.api_server?.service_account ? fromPki("keyring") : null,
       members: controlPlaneAddresses(place.blueprint),
     }),
-    max_surge: null,
-    max_unavailable: null,
-    repair_after_minutes: null,
   });
 
 /** The same replacement order as its machine. Otherwise Terraform would propagate create_before_destroy to dependencies. */
@@ -156,9 +161,7 @@ export function workerBootIn(place: Place, group: NodeGroup): (member: Member) =
   const rollout: RolloutArgs = {
     roster: rosterOf(group.workers),
     late: { members: {} },
-    max_surge: group.maxSurge,
-    max_unavailable: group.maxUnavailable,
-    repair_after_minutes: group.repairAfterMinutes,
+    ...groupSettings(group),
   };
   return (member) => ({ ...boot(place, member, rollout), lifecycle: inOrderOf(member) });
 }

@@ -1,7 +1,7 @@
 // honest_machine_pool of each autoscaled node group, with the resources that the cloud's mapping adds for it.
 import type { NodeGroup } from "../blueprint/blueprint.js";
 import type { Arguments } from "./gen/arguments.js";
-import { access, fromPki, machine, nodeName, retired } from "./honest-resources.js";
+import { access, fromPki, groupSettings, machine, nodeName, retired } from "./honest-resources.js";
 import type { VendorResource } from "./resource.js";
 import type { PartPlace } from "./system-part.js";
 import type { Nested } from "./typed.js";
@@ -36,10 +36,9 @@ export function poolResources(place: PartPlace, group: NodeGroup): PoolResources
     tags: blueprint.tags,
     taints: elastic.taints,
     accelerator: elastic.accelerator && { resource: elastic.accelerator.resource, units_per_device: elastic.accelerator.unitsPerDevice },
-    max_surge: group.maxSurge,
+    ...groupSettings(group),
     max_unavailable: percentage === null ? group.maxUnavailable : null,
     max_unavailable_percentage: percentage,
-    repair_after_minutes: group.repairAfterMinutes,
     drain_timeout_sec: elastic.drainTimeoutSec,
     window: blueprint.window && { ...blueprint.window },
     cloud: mapping.name,

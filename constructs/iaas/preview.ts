@@ -40,24 +40,6 @@ const inPlace: Readonly<Record<string, readonly string[]>> = {
   balancer: ["backends", "gateways"],
   disk: ["iops"],
   pki: ["endpoint", "leaf_lifetime", "ticket_minutes", "rotation", "encryption", "service_account_rotation", "issuer_url"],
-  boot: [
-    "late",
-    "born",
-    "retired",
-    "members",
-    "roster",
-    "taints",
-    "labels",
-    "roll",
-    "max_surge",
-    "max_unavailable",
-    "repair_after_minutes",
-    "window",
-    "access",
-    "network_cidr",
-    "encoding",
-    "user_data_limit",
-  ],
   node: [
     "version",
     "boot_stage",
@@ -101,7 +83,17 @@ const inPlace: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-const neverReplaced: readonly string[] = ["machine_pool", "hosted_slot", "hosted_control_plane", "move"];
+/** For the other kinds, the arguments that are not updated in place. */
+const onlyReplacedBy: Readonly<Record<string, readonly string[]>> = {
+  boot: ["spec", "joins", "restore_source", "balancer_detection_seconds"],
+  machine_pool: [],
+  hosted_slot: [],
+  hosted_control_plane: [],
+  move: [],
+};
+
+const isInPlace = (kind: string, key: string): boolean =>
+  key === "tags" || (inPlace[kind]?.includes(key) ?? onlyReplacedBy[kind]?.includes(key) === false);
 
 /** Arguments that only feed a check of the real provider. As triggers they would replace a resource when the first group is added. */
 const onlyChecked: readonly string[] = ["worker_zones"];
@@ -112,9 +104,7 @@ function nullResource(kind: string, { name, args, dependsOn, lifecycle }: Omit<V
   const triggers = Object.entries(args).filter(
     ([key, value]) => value !== null && !isEmpty(value) && ![...secrets, ...onlyChecked].includes(key),
   );
-  const ignored = triggers.flatMap(([key]) =>
-    key === "tags" || neverReplaced.includes(kind) || inPlace[kind]?.includes(key) ? `triggers["${key}"]` : [],
-  );
+  const ignored = triggers.flatMap(([key]) => (isInPlace(kind, key) ? `triggers["${key}"]` : []));
   return {
     type: "null_resource",
     name,

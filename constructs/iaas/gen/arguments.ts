@@ -237,10 +237,10 @@ export interface Arguments {
       readonly resource: In<string>;
       readonly units_per_device?: In<number>;
     }>;
-    readonly max_surge?: In<number>;
     readonly max_unavailable?: In<number>;
-    readonly max_unavailable_percentage?: In<number>;
+    readonly max_surge?: In<number>;
     readonly repair_after_minutes?: In<number>;
+    readonly max_unavailable_percentage?: In<number>;
     readonly drain_timeout_sec?: In<number>;
     readonly window?: In<{
       readonly days?: In<readonly In<string>[]>;

@@ -148,6 +148,31 @@ const lateAttributes = {
 const output = <const T extends "string" | "number">(type: T, description: string, sensitive = false) =>
   ({ type, computed: true, sensitive, description }) as const;
 
+/** The settings of a node group, which honest_machine_pool has too. */
+export const groupAttributes = {
+  max_unavailable: {
+    type: "number",
+    default: 1,
+    range: { min: 0, max: 1000 },
+    description: "Workers only. How many machines are updated in one apply when `max_surge` is 0. Default: 1. Updated in place.",
+  },
+  max_surge: {
+    type: "number",
+    optional: true,
+    fallback: 1,
+    range: { min: 0, max: 1000 },
+    description:
+      "Workers only. How many machines a rolling update may create above the desired size. The larger of this and `max_unavailable` is the number updated in one apply. With 0, a machine is deleted before its replacement is created. Updated in place.",
+  },
+  repair_after_minutes: {
+    type: "number",
+    optional: true,
+    range: { min: 1, max: 1440 },
+    description:
+      "Workers only. Minutes that a Node may be NotReady before its machine is replaced. Repairs are limited to as many machines as one apply updates, and pause while more than half of all nodes are NotReady. Default: no auto-repair. Updated in place.",
+  },
+} as const satisfies Attributes;
+
 export const bootAttributes = {
   spec,
   late: {
@@ -196,27 +221,7 @@ export const bootAttributes = {
     description:
       'How control plane nodes are updated. "one_per_apply" (the default) updates one in each apply. "in_one_apply" updates all, one at a time, provided that nothing else in the cluster changes.',
   },
-  max_unavailable: {
-    type: "number",
-    default: 1,
-    range: { min: 0, max: 1000 },
-    description: "Workers only. How many machines are updated in one apply when `max_surge` is 0. Default: 1. Updated in place.",
-  },
-  max_surge: {
-    type: "number",
-    optional: true,
-    fallback: 1,
-    range: { min: 0, max: 1000 },
-    description:
-      "Workers only. How many machines a rolling update may create above the desired size. The larger of this and `max_unavailable` is the number updated in one apply. With 0, a machine is deleted before its replacement is created. Updated in place.",
-  },
-  repair_after_minutes: {
-    type: "number",
-    optional: true,
-    range: { min: 1, max: 1440 },
-    description:
-      "Workers only. Minutes that a Node may be NotReady before its machine is replaced. Repairs are limited to as many machines as one apply updates, and pause while more than half of all nodes are NotReady. Default: no auto-repair. Updated in place.",
-  },
+  ...groupAttributes,
   window: windowAttribute,
   access: {
     optional: true,

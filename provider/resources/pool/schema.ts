@@ -3,7 +3,7 @@
 import { decoder } from "../../terraform/framework/decode.js";
 import type { Attributes, Schema } from "../../terraform/framework/schema.js";
 import type { Values } from "../../terraform/framework/typed.js";
-import { bootAttributes } from "../boot/schema.js";
+import { bootAttributes, groupAttributes } from "../boot/schema.js";
 import { accessAttribute } from "../shared/access.js";
 import { timeoutsAttribute } from "../shared/timeouts.js";
 
@@ -66,6 +66,8 @@ const attributes = {
       },
     },
   },
+  ...groupAttributes,
+  // Of those, these have other defaults in a pool, or are acted on by the manager.
   max_surge: {
     ...count("Machines to replace at a time using surge machines; 0 for none. Default 1, or 0 with max_unavailable."),
     range: bootAttributes.max_surge.range,
