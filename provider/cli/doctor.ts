@@ -119,7 +119,7 @@ async function stackOf(
   folder: string,
   flags: FlagValues,
   io: Io,
-  asked: boolean,
+  isExplicit: boolean,
 ): Promise<{ state: State; access: ClusterAccess } | undefined> {
   const stack = stackFolder(folder);
   let clusters: readonly ClusterAccess[] = [];
@@ -129,7 +129,7 @@ async function stackOf(
     return { state, access: chooseCluster(clusters, first(flags, "cluster"), stack) };
   } catch (cause) {
     // Only the user can choose among several clusters.
-    if (asked || clusters.length > 0 || !(cause instanceof UserError)) throw cause;
+    if (isExplicit || clusters.length > 0 || !(cause instanceof UserError)) throw cause;
     io.say(`${cause.message} Checking this computer instead.`);
     return undefined;
   }
@@ -169,14 +169,14 @@ export const doctor: Command = {
   ],
   async run(flags, io) {
     const named = first(flags, "stack");
-    const asked = named !== undefined || has(flags, "cluster") || has(flags, "shard");
-    if (has(flags, "computer") && asked)
+    const isExplicit = named !== undefined || has(flags, "cluster") || has(flags, "shard");
+    if (has(flags, "computer") && isExplicit)
       throw new UserError("--computer cannot be combined with --stack or --cluster. Use it alone to check this computer.");
     const here = resolve(io.cwd, named ?? ".");
     const shard = first(flags, "shard");
     if (shard !== undefined) return examineShard(await pullState(stackFolder(here), io.env), shard, has(flags, "json"), io);
-    const wanted = asked || (!has(flags, "computer") && containsStack(here));
-    const found = wanted ? await stackOf(here, flags, io, asked) : undefined;
+    const wanted = isExplicit || (!has(flags, "computer") && containsStack(here));
+    const found = wanted ? await stackOf(here, flags, io, isExplicit) : undefined;
     return found ? cluster(found, has(flags, "json"), io) : computer(io, has(flags, "json"));
   },
 };

@@ -81,8 +81,8 @@ async function applyObject(input: ApplyInput, { change }: Operation): Promise<re
   const vendor = vendorOf(type);
   const prior = action === "update" ? change.prior : null;
   const lookUp: LookUp = (other) => writer.current(other)?.attributes ?? plan.read.get(other) ?? outside(other);
-  const asked = await configOf(vendor, resource, prior, lookUp, evaluateAtApply);
-  const again = await vendor.plan({ type, prior: prior?.attributes ?? null, ...asked, private: prior?.private ?? {} });
+  const configured = await configOf(vendor, resource, prior, lookUp, evaluateAtApply);
+  const again = await vendor.plan({ type, prior: prior?.attributes ?? null, ...configured, private: prior?.private ?? {} });
   if (failed(again.diagnostics) || again.planned === null) return again.diagnostics;
   if (again.replace) return [unexpected(name, type)];
   if (prior && (await vendor.equal(type, prior.attributes, again.planned))) return [];
@@ -92,7 +92,7 @@ async function applyObject(input: ApplyInput, { change }: Operation): Promise<re
   if (createsReplacement) writer.depose(name);
   log(`${action} ${name} (${type}) begins`);
   const { planned, private: held } = again;
-  const { config } = asked;
+  const { config } = configured;
   if (!prior) input.onCreate?.(change, config);
   const answer = await vendor.apply({ type, name, known, prior: prior?.attributes ?? null, planned, config, private: held });
   const bad = failed(answer.diagnostics);

@@ -12,13 +12,13 @@ export interface DataRead {
 }
 
 export async function readData(vendor: Vendor, { type, name, args }: VendorResource, lookUp: LookUp): Promise<DataRead> {
-  const asked = resolveArgs(args, lookUp);
-  if (Object.values(asked).some(hasUnknown)) {
+  const resolvedArgs = resolveArgs(args, lookUp);
+  if (Object.values(resolvedArgs).some(hasUnknown)) {
     const detail = `${name} (data source ${type}) depends on a value that is known only after apply, but managed resources need it at plan time. This is a bug in the mapping for this cloud; please report it.`;
     return { state: null, diagnostics: [error("data-source-unknown", "Data source cannot be read at plan time", detail)] };
   }
   if (!vendor.data) throw new TypeError(`the provider of ${type} has no data sources`);
-  const { state, diagnostics } = await vendor.data(type, asked);
+  const { state, diagnostics } = await vendor.data(type, resolvedArgs);
   if (state !== null || diagnostics.some((d) => d.severity === "error")) return { state, diagnostics };
   return {
     state,

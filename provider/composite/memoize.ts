@@ -16,11 +16,11 @@ export function memoize<Evaluation, Answer>(
     const key = createHash("sha256")
       .update(JSON.stringify(partsOf(ask), encodeUnknown))
       .digest("base64");
-    const asked = answers.get(key) ?? answer(ask);
-    answers.set(key, asked);
+    const pending = answers.get(key) ?? answer(ask);
+    answers.set(key, pending);
     let kept = false;
     try {
-      const result = await asked;
+      const result = await pending;
       kept = counts(result);
       return result;
     } finally {

@@ -141,11 +141,11 @@ async function planOne(
   }
   const before = await vendor.upgrade(type, prior.attributes, prior.schema_version);
   const kept = { ...prior, schema_version: await vendor.schemaVersion(type), attributes: before };
-  const asked = await configOf(vendor, resource, kept, lookUp);
-  const plan = await vendor.plan({ type, prior: before, ...asked, private: privateFor(prior) });
+  const configured = await configOf(vendor, resource, kept, lookUp);
+  const plan = await vendor.plan({ type, prior: before, ...configured, private: privateFor(prior) });
   if (plan.diagnostics.some((d) => d.severity === "error")) return { change: change("no-op", before, null), diagnostics: plan.diagnostics };
   const triggered = isTriggered(input, resource, lookUp);
-  if (plan.replace && !triggered && equalValues(input.justCreated?.get(name) ?? null, asked.written ?? asked.config))
+  if (plan.replace && !triggered && equalValues(input.justCreated?.get(name) ?? null, configured.written ?? configured.config))
     return { change: { ...change("no-op", before, null), prior: kept }, diagnostics: [differsWarning(resource)] };
   if (plan.replace || triggered) {
     const second = await fresh(plan.private);

@@ -233,9 +233,9 @@ export function pluginVendor(options: PluginOptions): Vendor {
     settled: (name) => options.settled(name),
     async data(type, args) {
       const key = JSON.stringify([type, args]);
-      const asked = dataRead.get(key) ?? orLastKnown(() => inTurn(type, () => readData(type, args)), { state: null, private: {} });
-      dataRead.set(key, asked);
-      const result = await asked;
+      const pending = dataRead.get(key) ?? orLastKnown(() => inTurn(type, () => readData(type, args)), { state: null, private: {} });
+      dataRead.set(key, pending);
+      const result = await pending;
       // A failure may be transient, or concern only the account of the cluster that asked first.
       if (result.state === null) dataRead.delete(key);
       return result;

@@ -32,7 +32,7 @@ const driverTag = "ebs.csi.aws.com/cluster";
 export function cloudController(cluster: string, region: string): Policy {
   const arn = (service: string, what: string): string => `arn:${partitionOf(region)}:${service}:${region}:*:${what}`;
   const tag = clusterTag(cluster);
-  const asked = { StringEquals: { [`aws:RequestTag/${tag}`]: owned } };
+  const requestTags = { StringEquals: { [`aws:RequestTag/${tag}`]: owned } };
   const ours = { StringEquals: { [`aws:ResourceTag/${tag}`]: owned } };
   const balancers = arn("elasticloadbalancing", "loadbalancer/*");
   const listeners = arn("elasticloadbalancing", "listener/*");
@@ -75,7 +75,7 @@ export function cloudController(cluster: string, region: string): Policy {
           "elasticloadbalancing:CreateTargetGroup",
         ],
         Resource: [balancers, listeners, targetGroups],
-        Condition: asked,
+        Condition: requestTags,
       },
       {
         Sid: "ChangeBalancers",
@@ -106,7 +106,7 @@ export function cloudController(cluster: string, region: string): Policy {
         Resource: [balancers, listeners, targetGroups],
         Condition: ours,
       },
-      { Sid: "MakeGroups", Effect: "Allow", Action: ["ec2:CreateSecurityGroup"], Resource: groups, Condition: asked },
+      { Sid: "MakeGroups", Effect: "Allow", Action: ["ec2:CreateSecurityGroup"], Resource: groups, Condition: requestTags },
       // Creating a group also needs permission on its VPC, and an existing VPC does not have our tag.
       { Sid: "MakeGroupsInNetworks", Effect: "Allow", Action: ["ec2:CreateSecurityGroup"], Resource: arn("ec2", "vpc/*") },
       {
@@ -131,7 +131,7 @@ export function cloudController(cluster: string, region: string): Policy {
 export function diskDriver(cluster: string, region: string): Policy {
   const arn = (what: string, account = "*"): string => `arn:${partitionOf(region)}:ec2:${region}:${account}:${what}`;
   const tag = clusterTag(cluster);
-  const asked = { StringEquals: { [`aws:RequestTag/${driverTag}`]: "true", [`aws:RequestTag/${tag}`]: owned } };
+  const requestTags = { StringEquals: { [`aws:RequestTag/${driverTag}`]: "true", [`aws:RequestTag/${tag}`]: owned } };
   const ours = { StringEquals: { [`aws:ResourceTag/${driverTag}`]: "true", [`aws:ResourceTag/${tag}`]: owned } };
   const volumes = arn("volume/*");
   const snapshots = arn("snapshot/*", "");
@@ -153,8 +153,8 @@ export function diskDriver(cluster: string, region: string): Policy {
         ],
         Resource: "*",
       },
-      { Sid: "MakeVolumes", Effect: "Allow", Action: ["ec2:CreateVolume"], Resource: volumes, Condition: asked },
-      { Sid: "MakeSnapshots", Effect: "Allow", Action: ["ec2:CreateSnapshot"], Resource: snapshots, Condition: asked },
+      { Sid: "MakeVolumes", Effect: "Allow", Action: ["ec2:CreateVolume"], Resource: volumes, Condition: requestTags },
+      { Sid: "MakeSnapshots", Effect: "Allow", Action: ["ec2:CreateSnapshot"], Resource: snapshots, Condition: requestTags },
       {
         Sid: "UseSnapshots",
         Effect: "Allow",

@@ -69,9 +69,9 @@ async function update(stack: FleetStack, io: Io, allowDestroy: boolean): Promise
 async function isReady(access: ClusterAccess): Promise<boolean> {
   const client = clientOf(access);
   try {
-    const ask = async (): Promise<boolean> => (await client.raw("/readyz", { timeoutMs: 4_000 })).ok;
+    const probe = async (): Promise<boolean> => (await client.raw("/readyz", { timeoutMs: 4_000 })).ok;
     // clients retry too, and a load balancer may still send one request to a member that is going away
-    return (await ask()) || (await ask());
+    return (await probe()) || (await probe());
   } finally {
     await client.close();
   }

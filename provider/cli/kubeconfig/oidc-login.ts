@@ -96,8 +96,8 @@ async function startDeviceFlow(config: oidc.Configuration, scope: string) {
     if (!(cause instanceof oidc.ResponseBodyError && cause.error === "invalid_request")) throw cause;
   }
   const verifier = oidc.randomPKCECodeVerifier();
-  const asked = { scope, code_challenge: await oidc.calculatePKCECodeChallenge(verifier), code_challenge_method: "S256" };
-  return { started: await oidc.initiateDeviceAuthorization(config, asked), proof: { code_verifier: verifier } };
+  const authorization = { scope, code_challenge: await oidc.calculatePKCECodeChallenge(verifier), code_challenge_method: "S256" };
+  return { started: await oidc.initiateDeviceAuthorization(config, authorization), proof: { code_verifier: verifier } };
 }
 
 async function onOtherDevice(config: oidc.Configuration, scope: string, { say, signal }: Person): Promise<Answer> {

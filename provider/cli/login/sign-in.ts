@@ -23,7 +23,7 @@ const patienceMs = 5 * 60_000;
 /** Others wrote it, and it goes to a terminal and into a config file. */
 const printable = (text: unknown): string => String(text).replace(/\p{C}/gu, " ");
 
-async function ask<Answer>(url: string, signal: AbortSignal, form?: Readonly<Record<string, string>>): Promise<Answer> {
+async function fetchJson<Answer>(url: string, signal: AbortSignal, form?: Readonly<Record<string, string>>): Promise<Answer> {
   const dispatcher = createDispatcher();
   const { origin } = new URL(url);
   try {
@@ -45,7 +45,7 @@ async function ask<Answer>(url: string, signal: AbortSignal, form?: Readonly<Rec
 
 async function issuerOf({ origin, organization, issuer }: Target, signal: AbortSignal): Promise<string> {
   const url = `${origin}/auth/issuers?${new URLSearchParams({ organization })}`;
-  const { issuers = [] } = await ask<{ readonly issuers?: readonly { readonly name: string }[] }>(url, signal);
+  const { issuers = [] } = await fetchJson<{ readonly issuers?: readonly { readonly name: string }[] }>(url, signal);
   const names = issuers.map(({ name }) => printable(name));
   const [only, ...others] = names.filter((name) => name === (issuer ?? name));
   if (names.length === 0) throw new UserError(`${origin} has no organization "${organization}" with an issuer. Check --organization.`);
@@ -87,7 +87,7 @@ export const signIn = (target: Target, person: Person): Promise<LoginKey> =>
       const query = await awaitBrowser(state, invite, limit);
       const code = query.get("code");
       if (code === null) throw new UserError(printable(query.get("error")));
-      const key = await ask<LoginKey>(`${origin}/auth/keys`, limit, { code, verifier, ...(project ? { project } : {}) });
+      const key = await fetchJson<LoginKey>(`${origin}/auth/keys`, limit, { code, verifier, ...(project ? { project } : {}) });
       return Object.fromEntries(Object.entries(key).map(([name, value]) => [name, printable(value)])) as LoginKey;
     } catch (cause) {
       throw limit.aborted && !person.signal.aborted ? new UserError("The sign-in was not completed within five minutes.") : cause;

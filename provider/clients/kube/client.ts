@@ -91,9 +91,9 @@ export function clientOver(transport: Transport, endpoint: string): KubeClient {
     const inTable = knownKind(apiVersion, kind);
     if (inTable) return ok(inTable);
     const path = groupPath(apiVersion);
-    const asked = discovered.get(path) ?? json<unknown>({ method: "GET", path }, call);
-    discovered.set(path, asked);
-    const answer = await asked;
+    const pending = discovered.get(path) ?? json<unknown>({ method: "GET", path }, call);
+    discovered.set(path, pending);
+    const answer = await pending;
     const found = answer.ok ? kindIn(answer.value, kind) : undefined;
     // Only a success is remembered: a kind may be installed a moment later.
     if (!found) discovered.delete(path);

@@ -24,7 +24,7 @@ export const requestsKey = configMap("honest-paas-requests");
 export const retiredAnnotation = `${prefix}retired`;
 
 /** Replaces any earlier request about that node. */
-export function askAgents(client: KubeClient, name: string, request: NodeRequest, options?: CallOptions): Promise<Outcome<unknown>> {
+export function requestOfAgents(client: KubeClient, name: string, request: NodeRequest, options?: CallOptions): Promise<Outcome<unknown>> {
   const { machineId: machine_id, memberId: member_id, at } = request;
   return write(client, { [name]: JSON.stringify({ do: request.do, machine_id, member_id, at }) }, options);
 }
@@ -39,7 +39,7 @@ export async function withdrawRequest(client: KubeClient, name: string, options?
 export const snapshotRequest = "_snapshot";
 
 /** Replaces any earlier snapshot request. The agent replies in the field `asked` of its snapshot report. */
-export const askForSnapshot = (client: KubeClient, node: string, at: string, options?: CallOptions): Promise<Outcome<unknown>> =>
+export const requestSnapshot = (client: KubeClient, node: string, at: string, options?: CallOptions): Promise<Outcome<unknown>> =>
   write(client, { [snapshotRequest]: JSON.stringify({ do: "snapshot", node, at }) }, options);
 
 export const withdrawSnapshotRequest = (client: KubeClient, options?: CallOptions): Promise<Outcome<unknown>> =>

@@ -72,7 +72,7 @@ export function createTransport({ access, issue, identity }: TransportOptions): 
     return made;
   };
 
-  const ask = async (request: HttpRequest): Promise<HttpAnswer> => {
+  const exchange = async (request: HttpRequest): Promise<HttpAnswer> => {
     const target = await pool();
     const answer = await target.request({
       method: request.method,
@@ -99,8 +99,8 @@ export function createTransport({ access, issue, identity }: TransportOptions): 
     async send(request) {
       try {
         return ok(
-          await ask(request).catch((cause: unknown) =>
-            isConnectionReset(cause) && isIdempotent(request) ? ask(request) : Promise.reject(cause),
+          await exchange(request).catch((cause: unknown) =>
+            isConnectionReset(cause) && isIdempotent(request) ? exchange(request) : Promise.reject(cause),
           ),
         );
       } catch (cause) {

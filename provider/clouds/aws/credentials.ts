@@ -25,16 +25,16 @@ const refreshMs = 300_000;
 async function fromMetadata({ env }: Host, signal: AbortSignal): Promise<KeysDocument | undefined> {
   if (env.AWS_EC2_METADATA_DISABLED?.toLowerCase() === "true") return undefined;
   const service = (env.AWS_EC2_METADATA_SERVICE_ENDPOINT || "http://169.254.169.254").replace(/\/$/, "");
-  const ask = async (method: string, path: string, headers: Readonly<Record<string, string>>) => {
+  const callMetadata = async (method: string, path: string, headers: Readonly<Record<string, string>>) => {
     const response = await send(`${service}/latest/${path}`, { method, headers, env: {}, timeoutMs: 5000, signal });
     if (response.status === 200) return response;
     throw new CloudError(failureByStatus(response, `no credentials: the metadata service returned HTTP ${response.status} for ${path}`));
   };
-  const token = await ask("PUT", "api/token", { "x-aws-ec2-metadata-token-ttl-seconds": "60" });
+  const token = await callMetadata("PUT", "api/token", { "x-aws-ec2-metadata-token-ttl-seconds": "60" });
   const session = { "x-aws-ec2-metadata-token": token.body.trim() };
   const roles = "meta-data/iam/security-credentials/";
-  const [role] = (await ask("GET", roles, session)).body.trim().split("\n");
-  return jsonOf<KeysDocument>(await ask("GET", `${roles}${role}`, session));
+  const [role] = (await callMetadata("GET", roles, session)).body.trim().split("\n");
+  return jsonOf<KeysDocument>(await callMetadata("GET", `${roles}${role}`, session));
 }
 
 /** The CLI resolves profiles, single sign-on, assumed roles, web identity and an instance's role, as Terraform's AWS provider does. */

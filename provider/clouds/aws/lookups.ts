@@ -56,7 +56,7 @@ function taggedInState(dataSource: string, state: string, states: States): Looku
   };
 }
 
-const asked = (dataSource: string, ...marks: readonly string[]): Lookup => ({
+const byDataSource = (dataSource: string, ...marks: readonly string[]): Lookup => ({
   ...dataLookup({ dataSource, config: by(...marks), none }),
   marks,
 });
@@ -93,8 +93,8 @@ const named: Readonly<Record<string, Lookup>> = {
   }),
   aws_placement_group: withKnownId("aws_placement_group", ["name"]),
   // both set their attributes
-  aws_lb: multiStep(asked("aws_lb", "name")),
-  aws_lb_target_group: multiStep(asked("aws_lb_target_group", "name")),
+  aws_lb: multiStep(byDataSource("aws_lb", "name")),
+  aws_lb_target_group: multiStep(byDataSource("aws_lb_target_group", "name")),
 };
 
 /** By the subnet alone: before 25.6, K2's data source fails whenever it is given a route_table_id. */
@@ -108,9 +108,9 @@ const association = dataLookup({
 });
 
 const parts: Readonly<Record<string, Lookup>> = {
-  aws_route: asked("aws_route", "route_table_id", "destination_cidr_block"),
+  aws_route: byDataSource("aws_route", "route_table_id", "destination_cidr_block"),
   aws_route_table_association: association,
-  aws_lb_listener: asked("aws_lb_listener", "load_balancer_arn", "port"),
+  aws_lb_listener: byDataSource("aws_lb_listener", "load_balancer_arn", "port"),
   aws_lb_target_group_attachment: { ...idempotentCreate, marks: ["target_group_arn", "port"] },
   // without the last two, a destroy would detach the disk from a running machine
   aws_volume_attachment: { ...idempotentCreate, marks: ["device_name", "skip_destroy", "stop_instance_before_detaching"] },
@@ -130,9 +130,9 @@ export const aws: VendorFacts = {
   lookups: lookupsOf(
     {
       ...named,
-      aws_launch_template: asked("aws_launch_template", "name"),
+      aws_launch_template: byDataSource("aws_launch_template", "name"),
       aws_iam_role: withKnownId("aws_iam_role", ["name"]),
-      aws_iam_openid_connect_provider: asked("aws_iam_openid_connect_provider", "url"),
+      aws_iam_openid_connect_provider: byDataSource("aws_iam_openid_connect_provider", "url"),
       // adds its role
       aws_iam_instance_profile: multiStep(withKnownId("aws_iam_instance_profile", ["name"])),
     },

@@ -35,9 +35,9 @@ const found = (dataSource: string, config: DataLookup["config"], id = "id", ours
 const statusIn =
   (dataSource: string, attribute: string, good: RegExp, config: (id: string, wanted: ObjectValue) => ObjectValue | null) =>
   async (vendor: Vendor, id: string, wanted: ObjectValue): Promise<Verdict> => {
-    const asked = config(id, wanted);
-    if (asked === null) return "ready";
-    const { state, diagnostics } = await vendor.readData(dataSource, asked);
+    const lookupArgs = config(id, wanted);
+    if (lookupArgs === null) return "ready";
+    const { state, diagnostics } = await vendor.readData(dataSource, lookupArgs);
     // With several matches the status cannot be attributed to one of them.
     if (hasErrors(diagnostics)) return diagnostics.some((d) => several.test(`${d.summary}\n${d.detail}`)) ? "ready" : "wait";
     const status = state?.id === id ? text(state[attribute]) : null;

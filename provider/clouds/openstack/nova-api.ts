@@ -56,7 +56,7 @@ async function signIn({ settings, credentials }: CloudAccess, { env }: Host, sig
 export function novaApi(access: CloudAccess, host: Host): NovaApi {
   let session: Session | null = null;
 
-  async function ask(method: string, path: string, data: object | undefined, signal: AbortSignal): Promise<HttpResponse> {
+  async function exchange(method: string, path: string, data: object | undefined, signal: AbortSignal): Promise<HttpResponse> {
     if (session === null || host.now() > session.expires - 60_000) session = await signIn(access, host, signal);
     const headers = { ...json, "x-auth-token": session.token, "openstack-api-version": microversion };
     const body = data && JSON.stringify(data);
@@ -64,11 +64,11 @@ export function novaApi(access: CloudAccess, host: Host): NovaApi {
   }
 
   async function call<T>(method: string, path: string, data: object | undefined, signal: AbortSignal): Promise<T> {
-    let response = await ask(method, path, data, signal);
+    let response = await exchange(method, path, data, signal);
     // A token can be revoked before it expires.
     if (response.status === 401) {
       session = null;
-      response = await ask(method, path, data, signal);
+      response = await exchange(method, path, data, signal);
     }
     if (response.status >= 300) throw errorOf(`${method} ${path.split("?")[0]}`, response);
     return jsonOf<T>(response) as T;

@@ -21,8 +21,8 @@ export function withKnownId(type: string, parts: readonly string[], { joint = ""
       const known = by(...parts)(wanted);
       if (known === null) return { kind: "unknown", why: "nothing to go by", diagnostics: [] };
       const given = Object.entries(wanted).filter(([name, value]) => marks.includes(name) && !hasUnknown(value));
-      const asked = await stateOfMarks(vendor, type, { ...Object.fromEntries(given), id: Object.values(known).join(joint) });
-      const { state, diagnostics } = await vendor.read(type, { state: asked.value, private: asked.private });
+      const probe = await stateOfMarks(vendor, type, { ...Object.fromEntries(given), id: Object.values(known).join(joint) });
+      const { state, diagnostics } = await vendor.read(type, { state: probe.value, private: probe.private });
       if (hasErrors(diagnostics)) return { kind: "unknown", diagnostics };
       const id = text(state?.id);
       return id === null ? { kind: "none" } : { kind: "ids", ids: [id] };

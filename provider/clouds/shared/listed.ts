@@ -48,8 +48,8 @@ async function among(vendor: Vendor, type: string, candidates: readonly string[]
 }
 
 async function read(vendor: Vendor, type: string, known: ObjectValue): Promise<VendorState> {
-  const asked = await stateOfMarks(vendor, type, known);
-  return vendor.read(type, { state: asked.value, private: asked.private });
+  const probe = await stateOfMarks(vendor, type, known);
+  return vendor.read(type, { state: probe.value, private: probe.private });
 }
 
 const parentUnknown = (type: string, parent: string) =>

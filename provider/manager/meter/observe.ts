@@ -56,8 +56,8 @@ export async function observeShard({ shard, client, readKubelet }: Source, at: n
   const used = new Set(claims.flatMap(({ namespace }) => podsIn(namespace).map(nodeOf)));
   const stats = new Map<string, NodeSamples>();
   const unread: string[] = [];
-  const asked = nodes.filter(({ metadata }) => used.has(metadata.name));
-  await inParallel(asked, 32, async (node) => {
+  const scraped = nodes.filter(({ metadata }) => used.has(metadata.name));
+  await inParallel(scraped, 32, async (node) => {
     const found = await readKubelet(node, signal);
     if (found.ok) stats.set(node.metadata.name, found.value);
     else unread.push(`cannot read the kubelet of ${node.metadata.name}: ${found.failure.message}`);

@@ -51,8 +51,8 @@ export async function beginSignIn(clients: IssuerClients, issuer: Issuer, redire
   const challenge = await oidc.calculatePKCECodeChallenge(verifier);
   const urlOf = (client: oidc.Configuration): URL => {
     const scope = scopeOf(client, issuer);
-    const asked = { redirect_uri: redirect, scope, state, nonce, code_challenge: challenge, code_challenge_method: "S256" };
-    return oidc.buildAuthorizationUrl(client, asked);
+    const authorization = { redirect_uri: redirect, scope, state, nonce, code_challenge: challenge, code_challenge_method: "S256" };
+    return oidc.buildAuthorizationUrl(client, authorization);
   };
   const url = await clients.client(issuer, undefined).then(urlOf).catch(failed(issuer));
   return { url, pending: { state, nonce, verifier, terminal, until: Date.now() + pendingSeconds * 1_000 } satisfies Pending };

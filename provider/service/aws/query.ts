@@ -74,14 +74,14 @@ async function assumeRole(call: QueryCall): Promise<Json> {
 /** Applies the ids and filters of an EC2 request. `filters` names the field of an item that each filter reads. */
 function select(form: URLSearchParams, items: readonly Json[], ids: string, filters: Readonly<Record<string, string>>): Json {
   const valuesOf = (prefix: string): readonly string[] => [...form].flatMap(([name, value]) => (name.startsWith(prefix) ? [value] : []));
-  const asked = [...form].flatMap(([name, filter]) => {
+  const requested = [...form].flatMap(([name, filter]) => {
     if (!/^Filter\.\d+\.Name$/.test(name)) return [];
     if (!Object.hasOwn(filters, filter))
       throw new Refusal("invalid-parameter", `Unknown filter. Allowed: ${Object.keys(filters).join(", ")}.`, "InvalidParameterValue");
     return [{ field: String(filters[filter]), values: valuesOf(name.replace(/Name$/, "Value.")) }];
   });
   const byId = { field: String(Object.values(filters)[0]), values: valuesOf(`${ids}.`) };
-  const tests = [...asked, byId].filter(({ values }) => values.length > 0);
+  const tests = [...requested, byId].filter(({ values }) => values.length > 0);
   return { item: items.filter((item) => tests.every(({ field, values }) => values.includes(String(item[field])))) };
 }
 

@@ -95,8 +95,8 @@ export function awsRoutes(service: Service, verifier: Verifier, limits: Limits, 
     if (form?.get("Action") === webIdentityOperation) {
       Object.assign(exchange, { api: "sts", operation: webIdentityOperation });
       const { requestId } = exchange;
-      const asked = { ...roleRequest(form), token: form.get("WebIdentityToken")?.trim() ?? "", requestId };
-      return queryAnswer("sts", webIdentityOperation, await assumeWithToken(service, issuers, limits, asked), requestId);
+      const assumption = { ...roleRequest(form), token: form.get("WebIdentityToken")?.trim() ?? "", requestId };
+      return queryAnswer("sts", webIdentityOperation, await assumeWithToken(service, issuers, limits, assumption), requestId);
     }
     const claim = claimInHeaders(request);
     if (path === "/" && Object.hasOwn(queryServices, claim.service)) exchange.api = claim.service;

@@ -101,9 +101,9 @@ const refusedMs = 60_000;
 /** `source`: the objects whose specs ask for it. Their uids and generations make the token, so a restart sends nothing twice. */
 export async function request(pass: Pass, eks: Eks, source: readonly Custom<unknown>[], path: string, input?: object): Promise<void> {
   const { sent, now, log } = pass;
-  const asked = source.map(({ metadata: { uid, generation } }) => [uid, generation]);
+  const generations = source.map(({ metadata: { uid, generation } }) => [uid, generation]);
   const token = createHash("sha256")
-    .update(JSON.stringify([asked, path, input, Math.floor(now / repeatMs)]))
+    .update(JSON.stringify([generations, path, input, Math.floor(now / repeatMs)]))
     .digest("hex");
   for (const [key, { at }] of sent) if (now - at > refusedMs) sent.delete(key);
   const earlier = sent.get(token);

@@ -14,7 +14,7 @@ export interface Config {
 }
 
 type Report = (problem: Diagnostic) => void;
-type Maker = (given: Value, path: AttributePath) => Value;
+type Converter = (given: Value, path: AttributePath) => Value;
 
 /** `args` are a resource's arguments with references resolved; values that are not yet known are `unknown`. */
 export const configOf = (schema: VendorSchema, args: ObjectValue): Config => completeConfig(schema.block, args);
@@ -52,7 +52,7 @@ function completeBlock(block: Block, given: ObjectValue, path: AttributePath, re
 }
 
 function completeNested(nested: NestedBlock, given: Value, path: AttributePath, report: Report): Value {
-  const one: Maker = (value, at) =>
+  const one: Converter = (value, at) =>
     isUnknown(value) ? value : isObject(value) ? completeBlock(nested.block, value, at, report) : wrongType(report, at, "A block", value);
   if (nested.mode === "single") return given === null ? null : one(given, path);
   if (nested.mode === "group") return one(given ?? {}, path);
@@ -75,7 +75,7 @@ function completeAttributes(
       continue;
     }
     const { mode, attributes: inner } = attribute.nested;
-    const one: Maker = (item, here) => {
+    const one: Converter = (item, here) => {
       if (item === null || isUnknown(item)) return item;
       if (!isObject(item)) return wrongType(report, here, "An object", item);
       rejectUndeclared(Object.keys(inner), item, here, report);
@@ -87,7 +87,7 @@ function completeAttributes(
   }
 }
 
-function collection(mode: "list" | "set" | "map", given: Value, path: AttributePath, report: Report, one: Maker): Value {
+function collection(mode: "list" | "set" | "map", given: Value, path: AttributePath, report: Report, one: Converter): Value {
   if (isUnknown(given)) return unknown;
   if (mode === "map") {
     if (!isObject(given)) return wrongType(report, path, "A map", given);
@@ -102,7 +102,7 @@ function collection(mode: "list" | "set" | "map", given: Value, path: AttributeP
 function convert(type: AttributeType, value: Value, path: AttributePath, report: Report): Value {
   if (value === null || isUnknown(value) || type === "dynamic") return value;
   const inner =
-    (of: AttributeType): Maker =>
+    (of: AttributeType): Converter =>
     (item, at) =>
       convert(of, item, at, report);
   if (typeof type === "object") {

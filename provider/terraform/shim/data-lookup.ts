@@ -30,12 +30,12 @@ const idsOf = (value: Value | undefined): readonly string[] =>
 export function dataLookup({ dataSource, config, id = "id", none, several, ours, ready }: DataLookup): Lookup {
   return {
     async find(vendor, wanted) {
-      const asked = config(wanted);
-      if (asked === null) {
+      const lookupArgs = config(wanted);
+      if (lookupArgs === null) {
         const detail = `${dataSource} needs the object's name or another identifying argument, and none is known.`;
         return { kind: "unknown", why: "nothing to go by", diagnostics: [error("lookup-impossible", "Cannot look up object", detail)] };
       }
-      const { state, diagnostics } = await vendor.readData(dataSource, asked);
+      const { state, diagnostics } = await vendor.readData(dataSource, lookupArgs);
       if (hasErrors(diagnostics)) {
         const allMatch = (pattern: RegExp): boolean =>
           diagnostics.every((d) => d.severity !== "error" || pattern.test(`${d.summary}\n${d.detail}`));

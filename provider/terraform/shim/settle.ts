@@ -32,14 +32,14 @@ export async function lookUpSettled(
 }
 
 async function look(vendor: () => Promise<Vendor>, lookup: Lookup, wanted: ObjectValue): Promise<Found | { readonly kind: "lost" }> {
-  let asked: Vendor | undefined;
+  let queried: Vendor | undefined;
   try {
-    asked = await vendor();
-    return await lookup.find(asked, wanted);
+    queried = await vendor();
+    return await lookup.find(queried, wanted);
   } catch (cause) {
     // Retry only if the plugin died: the pool limits restarts and then throws `VendorProblem`. A live plugin that cannot respond is not
     // replaced, so retrying it would never end.
-    if (cause instanceof VendorLost && asked?.alive() === false) return { kind: "lost" };
+    if (cause instanceof VendorLost && queried?.alive() === false) return { kind: "lost" };
     return { kind: "unknown", diagnostics: [lostDiagnostic(cause)] };
   }
 }

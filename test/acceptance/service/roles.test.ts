@@ -150,7 +150,7 @@ describe("/api/v1", () => {
     }
   });
 
-  it("admits nobody without credentials or with a wrong secret", async () => {
+  it("rejects a request without credentials or with a wrong secret", async () => {
     for (const route of allRoutes)
       expect([route.id, (await v1Client(service.url, null).attempt(request(route, "web", own))).status]).toEqual([route.id, 401]);
     expect((await v1Client(service.url, { id: web.keys.admin.id, secret: "x" }).attempt("GET /self")).status).toBe(401);

@@ -99,7 +99,7 @@ async function answerOf(link: TLSSocket, host: string): Promise<Reach> {
   if (isBootListener(shown)) return { kind: "cut", words: "a control plane node is waiting for terraform apply to deliver its boot stage" };
   const problem = link.authorizationError as unknown;
   const answer = await new Promise<{ status: number; body: string; clock: number | null } | null>((done) => {
-    const asked = request({ createConnection: () => link, host, path: "/readyz?verbose", timeout: limitMs }, (reply) => {
+    const probe = request({ createConnection: () => link, host, path: "/readyz?verbose", timeout: limitMs }, (reply) => {
       const date = Date.parse(reply.headers.date ?? "");
       let body = "";
       reply.setEncoding("utf8");
@@ -110,9 +110,9 @@ async function answerOf(link: TLSSocket, host: string): Promise<Reach> {
       reply.on("end", end);
       reply.on("error", end);
     });
-    asked.on("timeout", () => asked.destroy(new Error("request timed out")));
-    asked.on("error", () => done(null));
-    asked.end();
+    probe.on("timeout", () => probe.destroy(new Error("request timed out")));
+    probe.on("error", () => done(null));
+    probe.end();
   });
   return {
     kind: "tls",

@@ -2,7 +2,7 @@
 
 import { configMap, type KubeObject } from "../../../clients/kube/object.js";
 import { describeFailure } from "../../../clients/kube/outcome.js";
-import { askForSnapshot, requestsKey, snapshotRequest, withdrawSnapshotRequest } from "../../../clients/kube/requests.js";
+import { requestSnapshot, requestsKey, snapshotRequest, withdrawSnapshotRequest } from "../../../clients/kube/requests.js";
 import { policyConfigMap } from "../../components/policy.js";
 import { readMemberNodes } from "../../lifecycle/facts/member-reports.js";
 import { agentStatus, controlPlaneLabel, isFresh, moment, record, string } from "../../lifecycle/facts/node-status.js";
@@ -126,7 +126,7 @@ export async function checkSnapshot(context: Context, at: string): Promise<Verdi
   const isRecent = client.now() - (moment(other.at) ?? 0) < requestLifetimeMs;
   if (isRecent && !agents.some(({ report }) => report.asked?.at === other.at))
     return skipped("another request for a snapshot is pending; run the test again when it is answered");
-  await must(context, (call) => askForSnapshot(client, agent.node, at, { ...call, signal: undefined }));
+  await must(context, (call) => requestSnapshot(client, agent.node, at, { ...call, signal: undefined }));
   return awaitUpload(context, agent.node, at);
 }
 

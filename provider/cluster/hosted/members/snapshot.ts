@@ -18,8 +18,8 @@ async function takeOn(operation: Operation, name: string): Promise<Outcome<strin
     retrying(operation, "writing the request for a snapshot", () =>
       client.patch(configMap(memberObjects.requests, input.namespace), { data: { [snapshotRequest]: text } }, { signal }),
     );
-  const asked = await request(JSON.stringify({ do: "snapshot", node: name, at }));
-  if (!asked.ok) return asked;
+  const requested = await request(JSON.stringify({ do: "snapshot", node: name, at }));
+  if (!requested.ok) return requested;
   const reply = (members: readonly MemberState[]) => {
     const report = members.find((member) => member.name === name)?.report;
     return report && snapshotsReport(report)?.asked;

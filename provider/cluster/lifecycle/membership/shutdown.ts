@@ -3,7 +3,7 @@
 
 import { type Outcome, ok, stopped } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
-import { askAgents, shutdownReply } from "../../../clients/kube/requests.js";
+import { requestOfAgents, shutdownReply } from "../../../clients/kube/requests.js";
 import { etcdReport } from "../facts/node-status.js";
 import { type ClusterObjects, factsOf, memberIdOf, readClusterObjects } from "../facts/read.js";
 import type { VoterState } from "../rollout/facts.js";
@@ -29,8 +29,8 @@ export async function shutDown(removal: NodeOperation): Promise<Outcome<readonly
   if (!snapshot.ok) return snapshot;
   const at = new Date(removal.clock.now()).toISOString();
   const memberId = memberIdOf(snapshot.value, node.nodeName);
-  const asked = await askAgents(client, node.nodeName, { do: "retire", machineId: node.vmId, memberId, at }, { signal });
-  if (!asked.ok) return asked;
+  const requested = await requestOfAgents(client, node.nodeName, { do: "retire", machineId: node.vmId, memberId, at }, { signal });
+  if (!requested.ok) return requested;
   return awaitShutdown(removal, at, isAlone(snapshot.value, node), snapshot.value);
 }
 
@@ -102,7 +102,7 @@ async function awaitShutdown(
 export async function leaveEtcd(removal: NodeOperation, alive: boolean, lost: boolean): Promise<Outcome<readonly RemovalWarning[]>> {
   const { client, node, signal } = removal;
   const at = new Date(removal.clock.now()).toISOString();
-  let asked: string | null | undefined;
+  let requested: string | null | undefined;
   const left = await poll(
     async () => {
       const snapshot = await readClusterObjects(client, signal);
@@ -113,10 +113,10 @@ export async function leaveEtcd(removal: NodeOperation, alive: boolean, lost: bo
       if (state === undefined)
         return ok(Object.keys(etcd).length > 0 ? done(undefined) : notYet("no control plane node reports the state of etcd"));
       const memberId = memberIdOf(snapshot.value, node.nodeName);
-      if (memberId !== asked) {
-        const request = await askAgents(client, node.nodeName, { do: "leave", machineId: node.vmId, memberId, at }, { signal });
+      if (memberId !== requested) {
+        const request = await requestOfAgents(client, node.nodeName, { do: "leave", machineId: node.vmId, memberId, at }, { signal });
         if (!request.ok) return request;
-        asked = memberId;
+        requested = memberId;
       }
       return ok(notYet(describeLeaving(node.nodeName, etcd)));
     },
@@ -124,7 +124,7 @@ export async function leaveEtcd(removal: NodeOperation, alive: boolean, lost: bo
   );
   if (!left.ok) return lost && left.failure.kind === "timeout" ? ok([{ kind: "etcd-member-remains" }]) : left;
   // A node that was dead, or never a member, cannot confirm a shutdown.
-  if (!alive || asked === undefined) return ok([]);
+  if (!alive || requested === undefined) return ok([]);
   const out = await awaitShutdown(removal, at, false);
   return out.ok ? ok(out.value ?? []) : out;
 }

@@ -4,7 +4,7 @@
 
 import { describeFailure, failed, type Outcome, ok, timedOut } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
-import { askForSnapshot, withdrawSnapshotRequest } from "../../../clients/kube/requests.js";
+import { requestSnapshot, withdrawSnapshotRequest } from "../../../clients/kube/requests.js";
 import { factsOf, readClusterObjects } from "../facts/read.js";
 import type { Facts } from "../rollout/facts.js";
 import type { Member } from "./member.js";
@@ -58,8 +58,8 @@ export async function snapshotBeforeUpgrade(
 async function takeSnapshotOn(removal: NodeOperation, name: string): Promise<Outcome<string | null>> {
   const { client, clock, signal } = removal;
   const at = new Date(clock.now()).toISOString();
-  const asked = await askForSnapshot(client, name, at, { signal });
-  if (!asked.ok) return asked;
+  const requested = await requestSnapshot(client, name, at, { signal });
+  if (!requested.ok) return requested;
   const answer = await poll(
     async () => {
       const read = await readClusterObjects(client, signal);

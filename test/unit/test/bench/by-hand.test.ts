@@ -22,7 +22,7 @@ const stack: StackJson = {
 describe("the program by hand", () => {
   const text = program(stack, "prod", "text");
 
-  it("makes whoever is referred to first, and refers to it by its own address", () => {
+  it("creates a referenced resource first, and refers to it by its own address", () => {
     expect(text).toMatch(/const r0 = new Resource\(stack, "r0", "honest_local_machine"[\s\S]*const r2 = .*"honest_node"/);
     expect(text).toContain("[`vm_id`]: `\\${honest_local_machine.r0.id}`");
     expect(text).toContain("{ dependsOn: [r0, r1] }");

@@ -36,7 +36,7 @@ stores.start_database = first_database
 control.up()
 `;
 
-it("begins anew what failed half-way, and first stops what that has left running on the files that go", () => {
+it("restarts a step that failed half-way, after stopping the processes that it left", () => {
   const env = { ...process.env, PYTHONPATH: join(root, "test/openstack"), PYTHONDONTWRITEBYTECODE: "1", HONEST_OPENSTACK_DIR: folder };
   const { stdout, stderr } = spawnSync("python3", ["-c", program], { env });
   expect(String(stderr)).toBe("");

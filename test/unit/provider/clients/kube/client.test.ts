@@ -94,7 +94,7 @@ describe("the time is the cluster's", () => {
     expect(Math.abs(client.now() - at)).toBeLessThan(5_000);
   });
 
-  it("and this computer's own while they agree within seconds, or nobody has answered", async () => {
+  it("and this computer's own while they agree within seconds, or no server has answered", async () => {
     const here = () => Math.abs(client.now() - Date.now());
     expect(here()).toBe(0);
     cluster.aheadMs = 3_000;

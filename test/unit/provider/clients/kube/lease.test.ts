@@ -31,7 +31,7 @@ it("is freed by its holder alone, and can be taken again", async () => {
   expect(await readLease(client)).toMatchObject({ value: { holder: "b", drained: false } });
 });
 
-it("is taken over from a holder that is named as gone, and starts anew", async () => {
+it("is taken over from a holder that is named as gone, and its age is reset", async () => {
   await takeLease(client, "gone");
   await markDrained(client, "i-1");
   expect(await takeLease(client, "b", { over: "somebody" })).toEqual({ ok: true, value: false });

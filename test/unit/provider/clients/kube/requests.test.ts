@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from "vitest";
 import type { KubeClient } from "../../../../../provider/clients/kube/client.js";
 import {
-  askAgents,
-  askForSnapshot,
   type NodeRequest,
+  requestOfAgents,
+  requestSnapshot,
   shutdownReply,
   withdrawRequest,
   withdrawSnapshotRequest,
@@ -25,26 +25,26 @@ const data = () => cluster.object("api/v1/configmaps", "honest-paas-requests", "
 
 it("stands beside those about other nodes, and goes alone", async () => {
   expect(
-    (await Promise.all([askAgents(client, "a", request()), askAgents(client, "b", request({ do: "leave" }))])).map((o) => o.ok),
+    (await Promise.all([requestOfAgents(client, "a", request()), requestOfAgents(client, "b", request({ do: "leave" }))])).map((o) => o.ok),
   ).toEqual([true, true]);
   expect(data()).toEqual({
     a: '{"do":"retire","machine_id":"i-1","member_id":"a1","at":"t1"}',
     b: '{"do":"leave","machine_id":"i-1","member_id":"a1","at":"t1"}',
   });
-  await askAgents(client, "a", request({ at: "t2" }));
+  await requestOfAgents(client, "a", request({ at: "t2" }));
   expect(await withdrawRequest(client, "b")).toMatchObject({ ok: true });
   expect(data()).toEqual({ a: '{"do":"retire","machine_id":"i-1","member_id":"a1","at":"t2"}' });
 });
 
 it("one for a snapshot stands beside them under no node's name", async () => {
-  await askAgents(client, "a", request());
-  await askForSnapshot(client, "a", "t2");
+  await requestOfAgents(client, "a", request());
+  await requestSnapshot(client, "a", "t2");
   expect(data()).toMatchObject({ _snapshot: '{"do":"snapshot","node":"a","at":"t2"}' });
   await withdrawSnapshotRequest(client);
   expect(Object.keys(data() as object)).toEqual(["a"]);
 });
 
-it("is withdrawn also when nobody ever asked", async () => {
+it("is withdrawn even if it was never made", async () => {
   expect(await withdrawRequest(client, "a")).toEqual({ ok: true, value: undefined });
 });
 

@@ -105,7 +105,7 @@ describe("the core components", () => {
     expect(find(coreObjects({ ...input, certificates, backup }), "Secret kube-system/honest-paas-backup")).toBeUndefined();
   });
 
-  it("let nobody but agents of control planes read Secrets, and no node", () => {
+  it("let only the agents of control plane nodes read Secrets", () => {
     const reading = objects
       .filter((o) => /Role$/.test(o.kind))
       .filter((o) => ((o.rules ?? []) as readonly Rule[]).some((rule) => rule.resources.some((r) => r === "secrets" || r === "*")));
@@ -178,7 +178,7 @@ describe("rights", () => {
   const bindings = objects.filter((o) => o.kind.endsWith("Binding"));
   const rules = (word: string) => (find(objects, word)?.rules ?? []) as readonly Rule[];
 
-  it("approve no whole group: nobody is bound to kubeadm's approving roles", () => {
+  it("bind no group to kubeadm's approver roles", () => {
     const roles = bindings.map((b) => (b.roleRef as { name: string }).name);
     expect(roles.filter((role) => role.startsWith("system:certificates.k8s.io"))).toEqual([]);
   });

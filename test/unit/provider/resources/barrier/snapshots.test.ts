@@ -68,7 +68,7 @@ describe("the warning about snapshots", () => {
     else expect(words({ a: node(over) })).toContain(wanted);
   });
 
-  it("counts the youngest copy, whoever sent it", () => {
+  it("counts the newest copy, whichever node uploaded it", () => {
     const old = node({ target: true, uploaded: { id: "x", taken: now - 99 * hour } });
     expect(words({ a: old, b: node({ target: true, uploaded: { id: "y", taken: now - hour } }) })).toBe("");
     // but not one of a clock that was ahead

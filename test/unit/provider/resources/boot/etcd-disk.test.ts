@@ -142,7 +142,7 @@ describe("what else is in the document", () => {
     expect(textOf(planned)).toContain('"disk-2"');
   });
 
-  it("is the new revision too where it would wait, since nobody knows the old one any more", () => {
+  it("takes a pending revision too, because the old spec is no longer known", () => {
     const seen = { facts: silent({}, names), lost_disk: "disk-1" };
     expect(plan(config("disk-2", {}, edited), seen).planned).toMatchObject({ release: revisionOf(spec(edited)), pending: null });
   });

@@ -99,7 +99,7 @@ describe("repair", () => {
     expect(planned.user_data).toContain("X-Honest-Repair: 3");
   });
 
-  it("leaves others, and all where nobody asked for it, as they are", async () => {
+  it("leaves other machines unchanged, and all if auto-repair is off", async () => {
     const state = await create();
     const healthyNow = await read(state, seen(null));
     expect((await plan(config(), state, healthyNow)).planned).toEqual(state);

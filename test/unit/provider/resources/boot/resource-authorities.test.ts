@@ -75,7 +75,7 @@ describe("a machine in the middle of a rotation", () => {
     expect((await plan(config(1, 0), born, dead)).planned.pending_count).toBe(1);
   });
 
-  it("is restored from a snapshot with the current CAs: of a cluster that is lost nobody says that the rotation went on", async () => {
+  it("is restored from a snapshot with the current CAs: a lost cluster cannot report the rotation's progress", async () => {
     const born = await apply(config(0, 0), null);
     const promoted = await apply(config(1, 0), born);
     const restore = { restore: { number: 1, sha256: "ab".repeat(32) } };

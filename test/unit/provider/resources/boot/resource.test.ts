@@ -65,7 +65,7 @@ describe("create", () => {
     expect((await plan(config(), state)).planned).toEqual(state);
   });
 
-  it("gives permission to bootstrap while nobody has seen the cluster, and none after", async () => {
+  it("permits bootstrap only until the cluster has been seen running", async () => {
     expect(document(await create(config({}, plain))).ticket).not.toBeNull();
     expect(document(await create(config({}, { ...plain, born: null }))).ticket).not.toBeNull();
     expect(document(await create(config({}, { ...plain, born: true }))).ticket).toBeNull();

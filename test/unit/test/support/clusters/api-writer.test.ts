@@ -103,7 +103,7 @@ describe("the writer", () => {
     expect(second.lost).toHaveLength(1);
   });
 
-  it("does not pass over a key that nobody can read at the end", async () => {
+  it("does not pass over a key that cannot be read at the end", async () => {
     const api = new OneObject();
     const said = await during(api, () => {
       api.away = true;

@@ -11,7 +11,7 @@ describe("objects of a cloud and of a state", () => {
     expect(differenceOf(there, [router, held("compute_volume_attach_v2", "s/v")])).toEqual({ unknown: [], missing: [], twice: [] });
   });
 
-  it("differ by what nobody knows, what is nowhere, and what is known twice", () => {
+  it("differ by untracked, missing and duplicate objects", () => {
     const there = [listed("router other"), listed("port p", "router other"), listed("server s")];
     expect(differenceOf(there, [router, held("compute_instance_v2", "s"), held("compute_instance_v2", "s")])).toEqual({
       unknown: ["port p (demo)", "router other (demo)"],

@@ -18,7 +18,7 @@ const boot = (cluster: string, name: string, over: object = {}) => ({
   },
 });
 
-it("finds one cluster among several, in modules too, and skips what is on its way out", () => {
+it("finds one cluster among several, in modules too, and skips deposed objects", () => {
   const state: State = {
     resources: [
       resource(

@@ -23,6 +23,6 @@ it("sees a certificate that it does not believe, once", async () => {
   expect(seen[0]?.subjectAltName).toContain("127.0.0.1");
 });
 
-it("sees nothing where nobody answers", async () => {
+it("sees nothing if the endpoint does not answer", async () => {
   expect(await servedCertificates("https://127.0.0.1:1", 1)).toEqual([]);
 });

@@ -41,7 +41,7 @@ describe("every machine of a pool says the same", () => {
   });
 });
 
-it("has nothing to say when nobody waits", () => {
+it("reports nothing if no machine waits", () => {
   expect(say("a", healthy(), { inOneApply: true })).toBeNull();
   expect(say("a", healthy({}, ["a"]), { members: ["a"], roster: { a: "r2" } })).toBeNull();
   expect(say("c", healthy({ nodes: { a: { release: "r2" }, b: { release: "r2" } } }))).toBeNull();

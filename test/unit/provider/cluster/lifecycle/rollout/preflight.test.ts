@@ -196,7 +196,7 @@ describe("preflight check", () => {
   });
 });
 
-it("a lease whose holder has left holds nobody back", () => {
+it("a lease whose holder has left blocks no node", () => {
   expect(heldByOther(healthy({ lease: lease("gone") }), "a")).toBeNull();
   expect(heldByOther(healthy({ lease: lease("b"), etcd: { b: null } }), "a")?.holder).toBe("b");
 });

@@ -10,7 +10,7 @@ const requests = {
   name: "honest-paas-requests",
 };
 
-it("serves again when nobody came for a control plane that went out of service, and does not go twice for one request", () => {
+it("returns a control plane node to service if it is not deleted, and shuts it down only once for one request", () => {
   const store = new Store();
   const machines = new Machines(store, ["a"], { bootMs: 0, lingerMs: 0, patienceMs: 1000 });
   machines.start({ name: "a", role: "control-plane", release: "r", id: "i" });
