@@ -7,9 +7,12 @@ import type { Cloud } from "./shared/cloud.js";
 import { unknownVendor, type VendorFacts } from "./shared/lookups.js";
 import type { Caller, CloudAccess, MachineCloud } from "./shared/machines.js";
 
-const clouds = new Map<string, Cloud>(Object.entries({ aws, k2, hcloud, local, openstack }));
+const clouds = new Map<string, Cloud>(Object.entries({ aws, k2, openstack, hcloud, local }));
 
 export const cloudNamed = (name: string): Cloud => clouds.get(name) ?? {};
+
+/** The clouds that cloud_integration supports. */
+export const integratedClouds: readonly string[] = [...clouds].flatMap(([name, { names }]) => (names ? [name] : []));
 
 export const vendorFacts = (cloud: string): VendorFacts => cloudNamed(cloud).lookups ?? unknownVendor;
 

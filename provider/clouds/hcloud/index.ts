@@ -9,4 +9,10 @@ export const hcloud: Cloud = {
   lookups,
   machines: (access, caller) => hcloudMachines(access, caller, thisHost),
   controllers: hcloudControllers,
+  names: {
+    driver: "csi.hetzner.cloud",
+    zoneLabel: "csi.hetzner.cloud/location",
+    balancers: () => "load balancers with the label hcloud-ccm/service-uid",
+    volumes: (cluster) => `volumes with the labels managed-by=csi-driver and honest-paas/cluster=${cluster}`,
+  },
 };

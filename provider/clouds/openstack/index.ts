@@ -9,4 +9,10 @@ export const openstack: Cloud = {
   lookups,
   machines: (access) => openstackMachines(access, thisHost),
   controllers: openstackControllers,
+  names: {
+    driver: "cinder.csi.openstack.org",
+    zoneLabel: "topology.cinder.csi.openstack.org/zone",
+    balancers: (cluster) => `load balancers whose names start with kube_service_${cluster}_, and their floating IPs`,
+    volumes: (cluster) => `volumes with the property cinder.csi.openstack.org/cluster=${cluster}`,
+  },
 };

@@ -3,7 +3,6 @@
 import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
 import { specAs, statusAs } from "../../clients/kube/kinds.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
-import { localDriver } from "../../clouds/local/api/protocol.js";
 
 export interface CloudBalancer {
   /** "namespace/name" */
@@ -24,39 +23,6 @@ export interface CloudVolume {
   readonly size: string;
   readonly phase: string;
 }
-
-interface CloudNames {
-  readonly driver: string;
-  /** How to find in the cloud what its controllers have created. */
-  readonly balancers: (cluster: string) => string;
-  readonly volumes: (cluster: string) => string;
-}
-
-const ec2: CloudNames = {
-  driver: "ebs.csi.aws.com",
-  balancers: (cluster) => `load balancers, target groups and security groups with the tag kubernetes.io/cluster/${cluster}`,
-  volumes: (cluster) => `volumes with the tag kubernetes.io/cluster/${cluster}`,
-};
-
-export const cloudNames: Readonly<Record<string, CloudNames>> = {
-  aws: ec2,
-  k2: ec2,
-  openstack: {
-    driver: "cinder.csi.openstack.org",
-    balancers: (cluster) => `load balancers whose names start with kube_service_${cluster}_, and their floating IPs`,
-    volumes: (cluster) => `volumes with the property cinder.csi.openstack.org/cluster=${cluster}`,
-  },
-  hcloud: {
-    driver: "csi.hetzner.cloud",
-    balancers: () => "load balancers with the label hcloud-ccm/service-uid",
-    volumes: (cluster) => `volumes with the labels managed-by=csi-driver and honest-paas/cluster=${cluster}`,
-  },
-  local: {
-    driver: localDriver,
-    balancers: (cluster) => `containers whose names start with ${cluster}.lb.`,
-    volumes: (cluster) => `Docker volumes whose names start with ${cluster}.disk.csi.`,
-  },
-};
 
 /** The Services that are the cloud controller's to serve: one with a loadBalancerClass belongs to another controller. */
 export async function listBalancers(client: KubeClient, call: CallOptions): Promise<Outcome<readonly CloudBalancer[]>> {

@@ -1,4 +1,6 @@
 // The Node that the autoscaler assumes a new machine will become, which lets it scale a group up from zero. Pure.
+
+import { cloudNamed } from "../../clouds/index.js";
 import type { InstanceTypeInfo } from "../../clouds/shared/machines.js";
 import type { PoolDocument } from "../../cluster/autoscaling/document.js";
 import { labelsOf } from "../../cluster/autoscaling/names.js";
@@ -8,17 +10,6 @@ import type { Decoded } from "../../terraform/protocol/wire.js";
 
 /** The kernel and the hypervisor keep a part of an instance type's memory. Too high a guess would add nodes that the pod never fits. */
 const usableMemory = 0.93;
-
-/**
- * By cloud: the label that its CSI driver gives a Node, with the zone as its value. A volume's node affinity names it, so without it no new
- * machine would suit a pod that has a volume. On AWS that applies only to volumes of older drivers.
- */
-const volumeZoneLabels: Readonly<Record<string, string>> = {
-  aws: "topology.ebs.csi.aws.com/zone",
-  k2: "topology.ebs.csi.aws.com/zone",
-  hcloud: "csi.hetzner.cloud/location",
-  openstack: "topology.cinder.csi.openstack.org/zone",
-};
 
 const quantities = (values: Readonly<Record<string, string>>): Decoded =>
   Object.fromEntries(Object.entries(values).map(([name, text]) => [name, { text }]));
@@ -49,7 +40,8 @@ export function templateNode(document: PoolDocument, zone: string, types: readon
       ...counted,
     });
   const name = `template-${group}`;
-  const volumeZoneLabel = volumeZoneLabels[document.cloud.cloud];
+  // Without it, no new machine would suit a pod that has a volume.
+  const volumeZoneLabel = cloudNamed(document.cloud.cloud).names?.zoneLabel;
   const labels = {
     "kubernetes.io/hostname": name,
     "kubernetes.io/os": "linux",

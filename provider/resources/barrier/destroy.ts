@@ -1,7 +1,8 @@
 // The teardown at the deletion of honest_barrier, and its report of what stays in the cloud.
 
 import { describeFailure, type Failure } from "../../clients/kube/outcome.js";
-import { type CloudVolume, cloudNames, describeVolume, listVolumes } from "../../cluster/components/cloud-objects.js";
+import { cloudNamed } from "../../clouds/index.js";
+import { type CloudVolume, describeVolume, listVolumes } from "../../cluster/components/cloud-objects.js";
 import { teardown } from "../../cluster/components/teardown.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { Context, StateResponse } from "../../terraform/framework/resource.js";
@@ -19,7 +20,7 @@ const localLimitMs = 120_000;
 function whatMayBeLeft(prior: Barrier): string {
   const { cluster } = decodeBarrier(prior);
   const integration = integrationOf(prior);
-  const names = integration && cloudNames[integration.cloud];
+  const names = integration && cloudNamed(integration.cloud).names;
   if (!names) return "Check the cloud for load balancers and volumes that Kubernetes created.";
   if (integration.cloud === "local")
     return `honest_local_api deletes the load balancers (${names.balancers(cluster)}) and lists the disks that it keeps (${names.volumes(cluster)}).`;

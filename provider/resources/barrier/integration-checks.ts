@@ -2,8 +2,9 @@
 
 import type { Access } from "../../clients/kube/access.js";
 import { describeFailure, type Outcome, ok } from "../../clients/kube/outcome.js";
+import { cloudNamed, integratedClouds } from "../../clouds/index.js";
 import type { CloudIntegration } from "../../clouds/shared/integration.js";
-import { cloudNames, describeVolume, listBalancers, listVolumes } from "../../cluster/components/cloud-objects.js";
+import { describeVolume, listBalancers, listVolumes } from "../../cluster/components/cloud-objects.js";
 import { readFacts } from "../../cluster/lifecycle/facts/read.js";
 import type { Facts } from "../../cluster/lifecycle/rollout/facts.js";
 import { oldProviderIdsText, withOldProviderId } from "../../cluster/lifecycle/rollout/provider-ids.js";
@@ -20,8 +21,8 @@ export function integrationProblems({ cloud_integration }: WithIntegration): rea
   if (given === null) return [];
   const invalid = (field: string, problem: string): Diagnostic => invalidValue(["cloud_integration", field], problem);
   const { cloud } = given;
-  if (typeof cloud === "string" && !Object.hasOwn(cloudNames, cloud))
-    return [invalid("cloud", `is ${JSON.stringify(cloud)}. Allowed: ${Object.keys(cloudNames).join(", ")}`)];
+  if (typeof cloud === "string" && !integratedClouds.includes(cloud))
+    return [invalid("cloud", `is ${JSON.stringify(cloud)}. Allowed: ${integratedClouds.join(", ")}`)];
   const needs = (field: "settings" | "credentials", key: string, from: string): readonly Diagnostic[] => {
     const map = given[field];
     const isGiven = isUnknown(map) || (isObject(map) && (map[key] ?? "") !== "");
@@ -56,7 +57,7 @@ async function orphans({ access, before, after }: IntegrationChange, context: Co
   const volumes = before?.volumes && !after?.volumes ? await listVolumes(client, call) : ok([]);
   if (!volumes.ok) return volumes;
   const services = balancers.value.filter(({ address }) => address !== null).map(({ service }) => service);
-  const disks = volumes.value.filter(({ driver }) => driver === cloudNames[before?.cloud ?? ""]?.driver).map(describeVolume);
+  const disks = volumes.value.filter(({ driver }) => driver === cloudNamed(before?.cloud ?? "").names?.driver).map(describeVolume);
   return ok([
     ...(services.length > 0 ? [`These Services have load balancers: ${some(services)}. Delete them or change their type first.`] : []),
     ...(disks.length > 0

@@ -3,9 +3,10 @@ import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
 import { statusAs } from "../../../clients/kube/kinds.js";
 import { managerLabel, managerLeaseKey, managerReport } from "../../../clients/kube/manager.js";
 import { type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
+import { cloudNamed } from "../../../clouds/index.js";
 import type { State } from "../../../terraform/runner/state.js";
 import { waitingReasons } from "../../components/await-manager.js";
-import { type CloudBalancer, type CloudVolume, cloudNames, listBalancers, listVolumes } from "../../components/cloud-objects.js";
+import { type CloudBalancer, type CloudVolume, listBalancers, listVolumes } from "../../components/cloud-objects.js";
 import { record } from "../../lifecycle/facts/node-status.js";
 import type { Facts } from "../../lifecycle/rollout/facts.js";
 import { oldProviderIdsText, withOldProviderId } from "../../lifecycle/rollout/provider-ids.js";
@@ -70,7 +71,7 @@ async function readIntegration(
     listVolumes(client, call),
     client.list("v1", "PersistentVolumeClaim", call),
   ]);
-  const driver = cloudNames[cloud]?.driver;
+  const driver = cloudNamed(cloud).names?.driver;
   return {
     cloud,
     load_balancers: balancers.ok && load_balancers !== false ? balancers.value : [],
