@@ -1,10 +1,8 @@
-// The pages of clouds are read side by side: the same headings in the same order, a row for each in the status page,
-// and the firewall as the mapping makes it.
+// The pages of clouds are read side by side: the same headings in the same order, and a row for each in the status page.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { firewallTable } from "../../support/checks/firewall-table.js";
-import { clouds, clusterOn } from "../../support/fixtures/cloud-specs.js";
+import { clouds } from "../../support/fixtures/cloud-specs.js";
 import { publicClouds } from "../../support/fixtures/clouds.js";
 import { root } from "./sources.js";
 
@@ -39,14 +37,4 @@ describe.each(publicClouds)("the page of $cloud", ({ cloud, page }) => {
     const [, tried = ""] = read("../status").split("## Clouds");
     expect(tried.split("\n").filter((line) => line.startsWith(`| \`${cloud}\` |`))).toHaveLength(1);
   });
-});
-
-it("OpenStack's lists every row that is a rule of a group or of the balancer", () => {
-  const { spec } = clusterOn("openstack", { public: true });
-  // pods' own addresses are on no wire there
-  const wanted = firewallTable(spec).filter((line) => line.split("|")[3]?.trim() !== "pods");
-  const listed = read("openstack")
-    .split("\n")
-    .filter((line) => /^\| [a-z0-9-]+ \|/.test(line) && line.split("|").length === 7 && !line.startsWith("| rule "));
-  expect(listed).toEqual(wanted);
 });

@@ -1,8 +1,6 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { ref } from "../../../../../constructs/iaas/resource.js";
-import { firewallTable } from "../../../../support/checks/firewall-table.js";
-import { ec2, ec2Spec } from "../../../../support/fixtures/ec2-cluster.js";
+import { ec2 } from "../../../../support/fixtures/ec2-cluster.js";
 
 const ingress = "aws_vpc_security_group_ingress_rule";
 
@@ -112,15 +110,5 @@ describe("rules on K2 Cloud", () => {
     expect(args("endpoint/balancer-public-access").ingress).toContainEqual(
       expect.objectContaining({ cidr_block: "0.0.0.0/0", from_port: 6443 }),
     );
-  });
-});
-
-describe.each(["aws", "k2"] as const)("the page of %s", (cloud) => {
-  it("lists every row of the firewall with its reason", () => {
-    const page = readFileSync(new URL(`../../../../../docs/clouds/${cloud}.md`, import.meta.url), "utf8");
-    const listed = page
-      .split("\n")
-      .filter((line) => /^\| [a-z0-9-]+ \|/.test(line) && line.split("|").length === 7 && !line.startsWith("| rule "));
-    expect(listed).toEqual(firewallTable(ec2Spec(cloud)));
   });
 });

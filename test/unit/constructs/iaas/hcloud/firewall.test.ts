@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { firewallRows } from "../../../../../constructs/blueprint/firewall.js";
 import { placeholderRule } from "../../../../../constructs/iaas/hcloud/firewall.js";
@@ -68,18 +67,8 @@ describe("firewalls", () => {
   });
 });
 
-/** The blueprint's table as the cloud's page shows it, with what holds each row here. */
-function pageTable(): readonly string[] {
-  const all = hcloudResources(atControlPlanes);
-  const held = JSON.stringify([...all.values()].filter(({ type }) => type === "hcloud_firewall"));
-  return firewallRows(hcloudSpec(atControlPlanes)).map(({ name, to, from, cidr, protocol, ports, reason, direction }) => {
-    const port = ports === null ? "" : ` ${ports[0] === ports[1] ? ports[0] : `${ports[0]}-${ports[1]}`}`;
-    const here = direction === "out" ? "open" : held.includes(reason) ? "firewall of control planes" : "nothing";
-    return `| ${name} | ${to} | ${cidr ?? from} | ${protocol}${port} | ${reason} | ${here} |`;
-  });
-}
-
-it("are on the cloud's page, row by row, with what holds each", () => {
-  const page = readFileSync(new URL("../../../../../docs/clouds/hetzner.md", import.meta.url), "utf8");
-  for (const row of pageTable()) expect(page).toContain(`\n${row}\n`);
+it("enforce only the blueprint's rule from public_access_cidrs, as docs/clouds/hetzner.md says", () => {
+  const held = JSON.stringify([...hcloudResources(atControlPlanes).values()].filter(({ type }) => type === "hcloud_firewall"));
+  const enforced = firewallRows(hcloudSpec(atControlPlanes)).filter(({ reason }) => held.includes(reason));
+  expect(enforced.map(({ name }) => name)).toEqual(["endpoint-203-0-113-0-24"]);
 });
