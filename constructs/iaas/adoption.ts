@@ -2,8 +2,7 @@ import { certNames } from "../blueprint/machine.js";
 import { adoptionOf, kubeadmServerName } from "../spec/adoption.js";
 import type { Arguments } from "./gen/arguments.js";
 import type { AccessArgs } from "./honest-resources.js";
-import { access, fromPki, type Place } from "./honest-resources.js";
-import { fromSlot } from "./hosted-resources.js";
+import { access, fromPki, fromSlot, type Place } from "./honest-resources.js";
 import type { VendorResource } from "./resource.js";
 import { honest } from "./typed.js";
 

@@ -4,6 +4,7 @@ import { encryptionStage } from "../blueprint/api-server-spec.js";
 import type { BlockKind } from "../blueprint/block.js";
 import type { Blueprint, ControlPlane, Member, NodeGroup } from "../blueprint/blueprint.js";
 import { instanceTypeLabel } from "../blueprint/cloud-labels.js";
+import { type HostedControlPlane, slotId } from "../blueprint/hosted.js";
 import { issuerUrlOf } from "../blueprint/issuer-flags.js";
 import { compactRoster } from "../blueprint/roster.js";
 import { adoptionOf } from "../spec/adoption.js";
@@ -24,6 +25,7 @@ export const nodeName = (member: Member): string => `${member.id}/node`;
 
 export const fromPki = outputsOf("honest_pki", pkiName);
 export const fromBoot = (member: Member, attribute: Computed["honest_boot"]): Ref => ref(bootName(member), attribute);
+export const fromSlot = (hosted: HostedControlPlane, attribute: Computed["honest_hosted_slot"]): Ref => ref(slotId(hosted), attribute);
 
 type BootArgs = Arguments["honest_boot"];
 type NodeArgs = Arguments["honest_node"];

@@ -6,12 +6,11 @@ import { type HostedControlPlane, slotId } from "../blueprint/hosted.js";
 import { certNames } from "../blueprint/machine.js";
 import { hasAny } from "../blueprint/machine-spec.js";
 import { adoptionName } from "./adoption.js";
-import type { Arguments, Computed } from "./gen/arguments.js";
+import type { Arguments } from "./gen/arguments.js";
 import type { AccessArgs, BarrierArgs } from "./honest-resources.js";
-import { backupArgs, fromPki, type Place } from "./honest-resources.js";
+import { backupArgs, fromPki, fromSlot, type Place } from "./honest-resources.js";
 import { accessArgs } from "./parts/access.js";
-import type { Ref } from "./resource.js";
-import { ref, type VendorResource } from "./resource.js";
+import type { VendorResource } from "./resource.js";
 import { given, honest } from "./typed.js";
 
 export const hostedControlPlaneName = ({ id }: HostedControlPlane): string => `${id}/control-plane`;
@@ -20,8 +19,6 @@ export const hostedControlPlaneName = ({ id }: HostedControlPlane): string => `$
 export const hostedTarget = ({ hosted }: Blueprint): HostedControlPlane | undefined => hosted.find(({ isTarget }) => isTarget);
 
 export const managementAccess = ({ shard }: HostedControlPlane): AccessArgs => given({ ...shard.access });
-
-export const fromSlot = (hosted: HostedControlPlane, attribute: Computed["honest_hosted_slot"]): Ref => ref(slotId(hosted), attribute);
 
 function slot({ spec, blueprint }: Place, hosted: HostedControlPlane): VendorResource {
   const { replicas, move, hosted: settings } = spec.control_plane;

@@ -2,8 +2,8 @@
 import type { HostedControlPlane } from "../blueprint/hosted.js";
 import { adoptionName, oldAccess } from "./adoption.js";
 import type { Arguments } from "./gen/arguments.js";
-import { access, fromBoot, type Place } from "./honest-resources.js";
-import { fromSlot, managementAccess } from "./hosted-resources.js";
+import { access, fromBoot, fromSlot, type Place } from "./honest-resources.js";
+import { managementAccess } from "./hosted-resources.js";
 import type { VendorResource } from "./resource.js";
 import { honest, outputsOf } from "./typed.js";
 

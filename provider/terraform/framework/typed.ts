@@ -21,7 +21,7 @@ type OfType<T> = AttributeType extends T
             ? MapOf<Open<OfType<E>>>
             : Value;
 
-/** One attribute as Terraform exchanges it: any part may be null or unknown. */
+/** One attribute as Terraform exchanges it. Every part may be null or unknown. */
 export type ValueOf<D> = Attribute extends D
   ? Value
   : D extends { readonly nested: { readonly mode: infer Mode; readonly attributes: infer A extends Attributes } }

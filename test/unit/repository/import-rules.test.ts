@@ -204,6 +204,9 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** Packages without code. */
+const typesOnly = ["kubernetes-types"];
+
 /** Enough for pure code: no files, no network, no processes. */
 const pureBuiltins = ["node:crypto", "node:net"];
 
@@ -226,7 +229,7 @@ describe.each(rules)("$folder: $why", ({ folder, except, ours, packages, pure })
           : isOurs(specifier)
             ? specifier.startsWith(`${folder}/`) ||
               [...ours, ...(folder.startsWith("provider/") ? shared : [])].some((prefix) => specifier.startsWith(prefix))
-            : packages.includes(packageOf(specifier));
+            : [...packages, ...typesOnly].includes(packageOf(specifier));
         if (!allowed) wrong.push(`${source.path} imports ${specifier}`);
       }
     }

@@ -173,7 +173,7 @@ it("a state of before learns from its late inputs which disk that was, without a
 
 it("no worker has one", () => {
   const worker: Partial<MachineSpec> = { role: "worker", pool: "web", name: "demo-web-a-0" };
-  const without = { late: { endpoint_address: "10.98.0.10", pki: pkiText, members: {} } };
+  const without = { late: { endpoint_address: "10.98.0.10", address: null, etcd_disk: null, pki: pkiText, members: {} } };
   const prior = { ...made, ...config(null, without, worker), release: revisionOf(spec(worker)), etcd_disk: null, late_seen: without.late };
   const { planned, said } = plan(config(null, without, worker), { facts: vote("answers"), lost_disk: "disk-1" }, prior);
   expect(planned).toMatchObject({ user_data: "old", etcd_disk: null });
