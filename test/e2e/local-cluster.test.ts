@@ -1,7 +1,7 @@
 // One control plane and two workers by the demo command, then what a user does in the first week: look, scale, replace,
 // reboot, lose a machine, lose the API, destroy. Real terraform, real cloud-init, real Kubernetes. The steps build on
 // each other, in order.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { demoProject, eventually, leftovers, run } from "../support/clusters/demo-project.js";
 
@@ -90,6 +90,17 @@ afterAll(async () => {
 }, 300_000);
 
 describe("1 control plane, 2 workers", () => {
+  // First, because a refresh would mark the objects.
+  it("is left alone by a demo and a destroy in a second folder", async () => {
+    const before = (await leftovers(name)).toSorted();
+    const second = demoProject(name);
+    const refused = await second.demo([]);
+    expect(refused.code).not.toBe(0);
+    expect(refused.stderr).toContain(`Cluster "${name}" belongs to ${realpathSync(project.dir)}/`);
+    await second.destroy();
+    expect((await leftovers(name)).toSorted()).toEqual(before);
+  });
+
   it("has three Ready nodes of the default version and an empty second plan", async () => {
     const nodes = await ready(3);
     expect(nodes.filter((n) => n.controlPlane)).toHaveLength(1);

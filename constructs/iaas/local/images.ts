@@ -20,7 +20,9 @@ const wantedImages = (spec: ClusterSpec): readonly string[] => [
 /** No resource without images, so that such a cluster has the same resources as ever. */
 export function imageResources(spec: ClusterSpec): readonly VendorResource[] {
   const images = [...new Map(wantedImages(spec).map((image) => [imageReference(image), image])).values()];
-  return images.length === 0 ? [] : [honest("honest_local_images", name, { cluster: spec.name, images })];
+  // The network's create refuses a cluster of another state, whose machines and stored images this would otherwise change.
+  const after = spec.vpc_config.network_id === null ? { dependsOn: ["network"] } : {};
+  return images.length === 0 ? [] : [honest("honest_local_images", name, { cluster: spec.name, images }, after)];
 }
 
 /** For a machine: its pods must not start pulling while an image is still being built. */

@@ -73,7 +73,7 @@ export const demoDestroy: Command = {
   name: "demo destroy",
   summary: "Delete the demo cluster: its machines, disks, networks, loop devices and state.",
   details: [
-    "Also works after a failed or interrupted run: it runs terraform destroy, then removes any Docker objects of the cluster that remain. If the demo started the Docker Engine, it is stopped. The cache is kept to speed up the next demo; delete it manually to free the space.",
+    "Also works after a failed or interrupted run: it runs terraform destroy, then removes any Docker objects of the cluster that remain. A cluster of the same name that another folder created is left alone. If the demo started the Docker Engine, it is stopped. The cache is kept to speed up the next demo; delete it manually to free the space.",
   ],
   flags: commonFlags,
   run: (flags: FlagValues, io: Io) => withDemoLock(io, (layout) => destroyDemo(layout, withEngineHost(io), optionsFrom(flags))),

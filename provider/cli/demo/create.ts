@@ -27,12 +27,13 @@ import { withEarlyWorkload } from "./early-workload.js";
 import { ensureEngine } from "./engine.js";
 import { fullImages, fullStages, showFull } from "./full.js";
 import { engineWarnings, ensureBuilders, hostOf, raiseInotify } from "./host.js";
-import { hostedImages, hostedStages, managementKubeconfig, showHosted } from "./hosted.js";
+import { hostedImages, hostedStages, managementKubeconfig, managementName, showHosted } from "./hosted.js";
 import { linkKubectl } from "./kubectl.js";
 import type { Layout } from "./layout.js";
 import { tryMachineProblems } from "./machines.js";
 import { readProgress } from "./mirror-progress.js";
 import { connectFromState, nodesFromState, withNodeProgress } from "./node-progress.js";
+import { refuseOtherFolder, stateFileOf } from "./other-folder.js";
 import { ensureTerraform } from "./program.js";
 import { type DemoOptions, defaultWait, nodeCount, readSettings, type Settings, settingsFrom, writeSettings } from "./settings.js";
 import { requireSpace } from "./space.js";
@@ -101,6 +102,7 @@ export async function createDemo(flags: FlagValues, layout: Layout, io: Io, { ma
     return { summary: `Docker ${engineVersion}, cgroup v${cgroupVersion}, ${found.engine.host}`, value: found.engine };
   });
   try {
+    await refuseOtherFolder(engine, [layout.name, ...(wanted.hosted ? [managementName(layout.name)] : [])], layout, env);
     const tag = machineImageTag(wanted.version);
     await stages.run("artefacts", async ({ note }) => {
       const prepare = () => ensureBuilders(host, note, signal);
@@ -195,7 +197,7 @@ async function provision({ stages, engine, layout, wanted, io, mayInstall, image
       const { add = 0, change = 0, remove = 0 } = ran.changes ?? {};
       return { summary: ran.code === 0 ? "no changes" : `${add} to add, ${change} to change, ${remove} to remove`, value: ran.code === 2 };
     });
-  const fresh = !existsSync(`${layout.folder}/terraform.${layout.name}.tfstate`);
+  const fresh = !existsSync(stateFileOf(layout));
   const apply = () =>
     stages.run("apply", async (stage) => {
       const args = ["apply", "-json", "-input=false", "-lock-timeout=10m", layout.plan];

@@ -1,5 +1,5 @@
 // honest-paas demo destroy: deletes everything, whatever state the demo is in. Terraform runs first because it knows the
-// order. Then any Docker object that still has the cluster's label is removed.
+// order. Then any Docker object that still has the cluster's label is removed, unless the cluster is another folder's.
 import { existsSync, readdirSync, rmdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
@@ -13,6 +13,7 @@ import { existingEngine, stopOwnEngine } from "./engine.js";
 import { hostOf } from "./host.js";
 import { managementName } from "./hosted.js";
 import type { Layout } from "./layout.js";
+import { describeOther, otherOwner } from "./other-folder.js";
 import { ensureTerraform } from "./program.js";
 import { type DemoOptions, readSettings } from "./settings.js";
 import { createStages } from "./stages.js";
@@ -28,7 +29,15 @@ export async function destroyDemo(layout: Layout, io: Io, { mayInstall, verbose 
   const { env, signal } = io;
   print(`honest-paas demo destroy: cluster "${layout.name}"`);
   const engine = await existingEngine({ env, host: hostOf(mayInstall), note: print, signal });
+  // The hosted cluster first, because its load balancer is in the management network.
+  const clusters = [layout.name, ...(readSettings(layout.settings)?.hosted ? [managementName(layout.name)] : [])];
+  const others = new Map<string, string>();
   try {
+    // Before Terraform empties the state, which shows what is this folder's.
+    for (const cluster of clusters) {
+      const owner = engine && (await otherOwner(engine, cluster, layout, env));
+      if (owner) others.set(cluster, owner);
+    }
     await stages.run("terraform", async ({ note, detail }) => {
       await stopOrphan(layout, note);
       const state = existsSync(layout.stack) ? localStatePath(layout.stack) : undefined;
@@ -47,8 +56,7 @@ export async function destroyDemo(layout: Layout, io: Io, { mayInstall, verbose 
     await stages.run("leftovers", async () => {
       if (!engine) return { summary: "none", value: undefined };
       const removed = [];
-      // The hosted cluster first, because its load balancer is in the management network.
-      for (const cluster of [layout.name, ...(readSettings(layout.settings)?.hosted ? [managementName(layout.name)] : [])]) {
+      for (const cluster of clusters.filter((name) => !others.has(name))) {
         removed.push(...(await engine.withSignal(signal).removeOwned(cluster)));
         const left = await engine.withSignal(signal).listOwned(cluster);
         if (left.length > 0) throw new Error(`the Docker Engine did not remove ${left.map((o) => `${o.type} ${o.name}`).join(", ")}`);
@@ -64,7 +72,8 @@ export async function destroyDemo(layout: Layout, io: Io, { mayInstall, verbose 
   } finally {
     await engine?.close();
   }
-  print(`Cluster "${layout.name}" is deleted.`);
+  if (!others.has(layout.name)) print(`Cluster "${layout.name}" is deleted.`);
+  for (const [cluster, owner] of others) print(describeOther(cluster, owner));
   // only if it is empty; it may still hold this command's lock
   const parent = dirname(layout.folder);
   if (existsSync(parent) && readdirSync(parent).length === 0) rmdirSync(parent);

@@ -14,8 +14,10 @@ import { filterOf, idLabel, isOurs, type Labels, labelsOf, nameConflict, nameLab
 import { machineConsole } from "./logs.js";
 import { containerNameOf } from "./names.js";
 import { readNetwork } from "./network.js";
+import type { Owned } from "./ownership.js";
+import { refuseOtherState, stateLabels } from "./ownership.js";
 
-export interface BalancerSpec extends Listener {
+export interface BalancerSpec extends Listener, Owned {
   readonly cluster: string;
   readonly name: string;
   readonly networkId: string;
@@ -80,6 +82,7 @@ async function removeLeftover(core: Core, spec: BalancerSpec, container: string)
   const found = await core.find<Inspected>(`/containers/${container}/json`);
   if (!found) return;
   if (!isOurs(found.Config.Labels, spec.cluster, "balancer")) throw nameConflict(core.host, "container", container, found.Config.Labels);
+  if (!isDeadOrRemoving(found.State.Status)) refuseOtherState(found.Config.Labels, spec);
   if (!isDeadOrRemoving(found.State.Status) && (await hasFile(core, found.Id, claimFile)))
     throw refused(
       "local-owned-by-other-state",
@@ -112,7 +115,7 @@ async function runContainer(core: Core, spec: BalancerSpec, container: string, i
         Cmd: [],
         StopSignal: "SIGUSR1",
         ExposedPorts: { [`${spec.port}/tcp`]: {} },
-        Labels: labelsOf(spec.cluster, "balancer", id, { [nameLabel]: spec.name }),
+        Labels: labelsOf(spec.cluster, "balancer", id, { [nameLabel]: spec.name, ...stateLabels(spec) }),
         HostConfig: {
           NetworkMode: edge,
           PortBindings: { [`${spec.port}/tcp`]: [{ HostIp: spec.publishedAddress, HostPort: String(port) }] },

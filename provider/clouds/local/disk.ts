@@ -8,6 +8,8 @@ import { filterOf, idLabel, isOurs, type Labels, labelsOf, nameConflict, nameLab
 import { detachLoops } from "./loop.js";
 import { holderOf } from "./machine-find.js";
 import { dropMark, hasMark, setMark } from "./mark.js";
+import type { Owned } from "./ownership.js";
+import { refuseOtherState, stateLabels } from "./ownership.js";
 
 export interface DiskSpec {
   readonly cluster: string;
@@ -44,7 +46,7 @@ const toDisk = (volume: Volume): Disk => {
 const sameDisk = (a: DiskSpec, b: DiskSpec): boolean => a.sizeGib === b.sizeGib && a.zone === b.zone;
 
 /** Creates the disk, or adopts the one that an interrupted run created. Never touches its data. */
-export async function createDisk(core: Core, spec: DiskSpec, id = `disk-${randomBytes(5).toString("hex")}`): Promise<Disk> {
+export async function createDisk(core: Core, spec: DiskSpec & Owned, id = `disk-${randomBytes(5).toString("hex")}`): Promise<Disk> {
   const name = volumeName(spec.cluster, spec.name);
   // Docker returns an existing volume of that name unchanged, regardless of its owner.
   const volume = await core.json<Volume>("/volumes/create", {
@@ -55,11 +57,13 @@ export async function createDisk(core: Core, spec: DiskSpec, id = `disk-${random
       Labels: labelsOf(spec.cluster, "disk", id, {
         [nameLabel]: spec.name,
         [sizeLabel]: String(spec.sizeGib),
+        ...stateLabels(spec),
         ...(spec.zone === null ? {} : { [zoneLabel]: spec.zone }),
       }),
     },
   });
   if (!isOurs(volume.Labels, spec.cluster, "disk")) throw nameConflict(core.host, "volume", name, volume.Labels);
+  refuseOtherState(volume.Labels, spec);
   const disk = toDisk(volume);
   if (disk.id === id) await dropMark(core, spec.cluster, name);
   else if (await hasMark(core, spec.cluster, name))

@@ -12,6 +12,8 @@ export const idLabel = `${prefix}id`;
 export const nameLabel = `${prefix}name`;
 /** Digest of the object's inputs. Distinguishes the leftover of an interrupted create from an object with other inputs. */
 export const inputLabel = `${prefix}input`;
+/** The Terraform state that created the object. Objects of the cloud API and of earlier releases have none. */
+export const stateLabel = `${prefix}state`;
 export const zoneLabel = `${prefix}zone`;
 export const sizeLabel = `${prefix}size-gib`;
 /** The node group of an elastic machine or of a template. Terraform's machines do not have it. */
@@ -62,7 +64,7 @@ export const isOurs = (labels: Labels | null | undefined, cluster: string, kind:
 export const describeOwner = (labels: Labels | null | undefined): string =>
   labels?.[ownerLabel] === owner && labels[clusterLabel] !== undefined
     ? `it is labeled as a ${labels[kindLabel] ?? "resource"} of cluster "${labels[clusterLabel]}"`
-    : "it was not created by honest-paas";
+    : "it has no labels of honest-paas";
 
 /** The error for an object that has the name we need but not our labels. */
 export function nameConflict(host: string, type: "container" | "network" | "volume", name: string, labels: Labels | null): EngineError {

@@ -17,9 +17,11 @@ import type { MachineShape } from "./machine-shape.js";
 import { startContainer, startMachine } from "./machine-start.js";
 import { containerNameOf, dataVolumeName } from "./names.js";
 import { readNetwork } from "./network.js";
+import type { Owned } from "./ownership.js";
+import { isOfOtherState, refuseOtherState, stateLabels } from "./ownership.js";
 import { sweepMachineData } from "./sweep.js";
 
-export interface MachineSpec {
+export interface MachineSpec extends Owned {
   readonly cluster: string;
   readonly name: string;
   readonly networkId: string;
@@ -60,6 +62,9 @@ async function findResumable(core: Core, spec: MachineSpec, containerName: strin
     const container = await core.find<Inspected>(`/containers/${row.container}/json`);
     if (!container) continue;
     const usable = !isDeadOrRemoving(container.State.Status);
+    // Machines without a fixed address may share a name.
+    if (spec.address === null && isOfOtherState(container.Config.Labels, spec)) continue;
+    if (usable) refuseOtherState(container.Config.Labels, spec);
     if (usable && claimed) {
       if (spec.address === null) continue;
       throw refused(
@@ -113,6 +118,7 @@ async function createContainer(
       labels: labelsOf(spec.cluster, "machine", id, {
         [nameLabel]: spec.name,
         [inputLabel]: inputOf(spec),
+        ...stateLabels(spec),
         ...spec.labels,
         ...(spec.zone === null ? {} : { [zoneLabel]: spec.zone }),
       }),

@@ -1,5 +1,5 @@
-// Marks an object as owned by a Terraform state. The mark is an empty labeled volume, for objects that cannot hold a file. An unmarked
-// object is the leftover of an interrupted create and may be adopted; a marked one belongs to a state.
+// Marks an object as owned by a Terraform state. The mark is an empty labeled volume, for objects that cannot hold a file. A marked
+// object is in a state, and is never adopted. For an unmarked one, see ownership.ts.
 import type { Core } from "./core.js";
 import { labelsOf } from "./labels.js";
 

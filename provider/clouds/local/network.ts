@@ -9,9 +9,11 @@ import { clashingRoute, formatRange } from "./host-routes.js";
 import { describeOwner, digestOf, inputLabel, isOurs, type Labels, labelsOf, nameConflict, nameLabel } from "./labels.js";
 import { dropMark, hasMark, setMark } from "./mark.js";
 import { containerNameOf } from "./names.js";
+import type { Owned } from "./ownership.js";
+import { refuseOtherState, stateLabels } from "./ownership.js";
 import { sweepCluster } from "./sweep.js";
 
-export interface NetworkSpec {
+export interface NetworkSpec extends Owned {
   readonly cluster: string;
   readonly name: string;
   readonly cidr: string;
@@ -96,6 +98,7 @@ export async function createNetwork(core: Core, spec: NetworkSpec): Promise<Netw
   );
   if (existing) {
     if (!isOurs(existing.Labels, spec.cluster, "network")) throw nameConflict(core.host, "network", name, existing.Labels);
+    refuseOtherState(existing.Labels, spec);
     if (await hasMark(core, spec.cluster, name))
       throw refused(
         "local-owned-by-other-state",
@@ -123,7 +126,7 @@ export async function createNetwork(core: Core, spec: NetworkSpec): Promise<Netw
           [masquerade]: String(!spec.internal),
           ...(spec.mtu === null ? {} : { "com.docker.network.driver.mtu": String(spec.mtu) }),
         },
-        Labels: labelsOf(spec.cluster, "network", name, { [nameLabel]: spec.name, [inputLabel]: inputOf(spec) }),
+        Labels: labelsOf(spec.cluster, "network", name, { [nameLabel]: spec.name, [inputLabel]: inputOf(spec), ...stateLabels(spec) }),
       },
     });
     const made = await core.find<Found>(`/networks/${Id}`);

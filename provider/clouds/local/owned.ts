@@ -3,7 +3,7 @@ import { removeContainer } from "./container-remove.js";
 import type { Core } from "./core.js";
 import { EngineError } from "./error.js";
 import { anyOwnImage } from "./image.js";
-import { clusterLabel, filterOf, kindLabel, type Labels, nameLabel, owner, ownerLabel } from "./labels.js";
+import { clusterLabel, filterOf, kindLabel, type Labels, nameLabel, owner, ownerLabel, stateLabel } from "./labels.js";
 import { detachLoops, listLoops } from "./loop.js";
 
 export interface OwnedObject {
@@ -14,6 +14,8 @@ export interface OwnedObject {
   /** machine, disk, balancer, … */
   readonly kind: string;
   readonly label: string;
+  /** The Terraform state that created it, if it names one. */
+  readonly state?: string | undefined;
 }
 
 interface ContainerRow {
@@ -31,12 +33,14 @@ interface NetworkRow {
   readonly Labels: Labels | null;
 }
 
-const described = (labels: Labels | null): { kind: string; label: string } => ({
+const described = (labels: Labels | null): Pick<OwnedObject, "kind" | "label" | "state"> => ({
   kind: labels?.[kindLabel] ?? "",
   label: labels?.[nameLabel] ?? "",
+  state: labels?.[stateLabel],
 });
 
-async function engineObjects(core: Core, cluster: string): Promise<readonly OwnedObject[]> {
+/** Without loop devices, which take a helper container to list. */
+export async function engineObjects(core: Core, cluster: string): Promise<readonly OwnedObject[]> {
   const filters = filterOf(cluster);
   const [containers, { Volumes }, networks] = await Promise.all([
     core.json<readonly ContainerRow[]>("/containers/json", { query: { all: true, filters } }),

@@ -23,6 +23,7 @@ import { dockerImage, ipv4Address, isAddress, nameAttribute } from "./formats.js
 import { ensureImage } from "./image.js";
 import { change, read } from "./session.js";
 import { started } from "./started.js";
+import { ownState } from "./state-name.js";
 
 const attributes = {
   cluster: nameAttribute("Cluster name, set as a label on every Docker object."),
@@ -117,6 +118,7 @@ function toSpec(value: BalancerValues): BalancerSpec {
     ...(known(value.other_network_ids) && { otherNetworkIds: given.other_network_ids }),
     publishedPort: given.published_port,
     publishedAddress: given.published_address,
+    state: ownState(),
   };
 }
 

@@ -9,6 +9,7 @@ import type { Values } from "../../terraform/framework/typed.js";
 import { diskIsGone } from "../shared/gone.js";
 import { nameAttribute } from "./formats.js";
 import { change, read } from "./session.js";
+import { ownState } from "./state-name.js";
 
 const attributes = {
   cluster: nameAttribute("Cluster name, set as a label on every Docker object."),
@@ -56,7 +57,7 @@ export const honestLocalDisk: Resource = defineResource({
   create: ({ planned }, context) =>
     change(context, subject(planned), limits(planned), null, async (engine) => {
       const { cluster, name, size_gib: sizeGib, zone } = decode(planned);
-      const disk = await createDisk(engine, { cluster, name, sizeGib, zone });
+      const disk = await createDisk(engine, { cluster, name, sizeGib, zone, state: ownState() });
       return { state: { ...planned, ...computed(disk.id) } };
     }),
 

@@ -16,6 +16,7 @@ import type { MachineValues } from "./machine-schema.js";
 import { decodeMachine, machineSchema, machineSpec, withMachine } from "./machine-schema.js";
 import { change, read } from "./session.js";
 import { started } from "./started.js";
+import { ownState } from "./state-name.js";
 
 /** What a machine of a small cluster writes in addition to its image: unpacked images, logs and pod data. */
 const wantsBytes = 500_000_000;
@@ -60,7 +61,7 @@ export const honestLocalMachine: Resource = defineResource({
       async (engine) => {
         const spec = machineSpec(planned);
         await ensureImage(engine, spec.image, context);
-        return { state: started(withMachine(planned, await createMachine(engine, spec))) };
+        return { state: started(withMachine(planned, await createMachine(engine, { ...spec, state: ownState() }))) };
       },
     ),
 

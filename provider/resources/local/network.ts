@@ -11,6 +11,7 @@ import type { Values } from "../../terraform/framework/typed.js";
 import { known } from "../../terraform/framework/value.js";
 import { nameAttribute } from "./formats.js";
 import { change, read } from "./session.js";
+import { ownState } from "./state-name.js";
 
 const bridgeRange: Format = {
   allowed: "an IPv4 CIDR block from /8 to /29 with no host bits set, such as 10.98.0.0/24",
@@ -74,7 +75,10 @@ export const honestLocalNetwork: Resource = defineResource({
 
   create: ({ planned }, context) =>
     change(context, subject(planned), { verb: "create", timeout: "5m" }, null, async (engine) => {
-      const network = await createNetwork(engine, pick(decode(planned), ["cluster", "name", "cidr", "internal", "mtu"]));
+      const network = await createNetwork(engine, {
+        ...pick(decode(planned), ["cluster", "name", "cidr", "internal", "mtu"]),
+        state: ownState(),
+      });
       return { state: { ...planned, id: network.id, gateway: network.gateway } };
     }),
 

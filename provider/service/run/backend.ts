@@ -55,6 +55,8 @@ export async function serveBackend(storage: RunStorage): Promise<Backend> {
       TF_HTTP_ADDRESS: `${origin}/state`,
       TF_HTTP_USERNAME: "run",
       TF_HTTP_PASSWORD: password,
+      // Any instance may continue a run, from any folder.
+      HONEST_PAAS_STATE: "honest-paas serve",
       [replicaVariable]: `${origin}/checkpoints/${password}`,
     },
     check() {

@@ -42,7 +42,7 @@ describe.skipIf(reason !== null)(`refusals and interruptions${reason ? ` (skippe
     });
     foreign.push(() => lab.engine.drop(`/containers/${Id}`, { force: true }));
     expect(await fails(lab.config({ disks: [] }))).toMatch(
-      /Docker container name ".*" is already in use.*not created by honest-paas.*docker rm -f/,
+      /Docker container name ".*" is already in use.*no labels of honest-paas.*docker rm -f/,
     );
     expect(await lab.engine.find(`/containers/${Id}/json`)).not.toBeNull();
   });

@@ -39,7 +39,7 @@ it.each([
   [
     "a foreign container",
     [{ Names: ["/web"], Labels: {}, Ports: [{ PublicPort: 20_001 }] }],
-    'container "web" publishes it; it was not created by honest-paas',
+    'container "web" publishes it; it has no labels of honest-paas',
   ],
   [
     "a process",

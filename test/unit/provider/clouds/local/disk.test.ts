@@ -42,7 +42,7 @@ describe("createDisk", () => {
     [
       "it is foreign",
       { json: { Name: "demo.disk.etcd-a", Labels: null } },
-      /volume name "demo.disk.etcd-a" is already in use.*not created by honest-paas/,
+      /volume name "demo.disk.etcd-a" is already in use.*no labels of honest-paas/,
     ],
     ["it is another cluster's", { json: volume({ "honest-paas.dev/cluster": "other" }) }, /disk of cluster "other"/],
     ["its size differs", { json: volume({ "honest-paas.dev/size-gib": "5" }) }, /has 5 GiB in zone z1; the configuration asks for 2 GiB/],

@@ -85,7 +85,7 @@ describe("createNetwork", () => {
 
   it("fails when it is foreign, and leaves it alone", async () => {
     const { fake, core } = await engine({ "GET /networks": { json: [network()] } });
-    await expect(createNetwork(core, spec)).rejects.toThrow(/"demo-net" is already in use.*not created by honest-paas/);
+    await expect(createNetwork(core, spec)).rejects.toThrow(/"demo-net" is already in use.*no labels of honest-paas/);
     expect(fake.calls().every((c) => c.startsWith("GET"))).toBe(true);
   });
 
