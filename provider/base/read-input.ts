@@ -3,14 +3,23 @@ import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { UserError } from "./user-error.js";
 
 /** In MiB. A state or bundle is parsed from one string, and Node's strings end just below 512 MiB. */
-export const fileLimits = { certificates: 1, passphrase: 1, version: 1, fleet: 4, kubeconfig: 16, state: 500 } as const;
+export const fileLimits = {
+  certificates: 1,
+  passphrase: 1,
+  version: 1,
+  fleet: 4,
+  service: 16,
+  kubeconfig: 16,
+  manifest: 16,
+  state: 500,
+} as const;
 
 const chunkBytes = 1 << 16;
 
 /** `path` may be a file descriptor. @throws UserError if the file is too large, and the errors of node:fs */
-export function readInput(path: string | number, kind: keyof typeof fileLimits): Buffer {
+export function readInput(path: string | number, kind: keyof typeof fileLimits, name = path === 0 ? "Standard input" : path): Buffer {
   const most = fileLimits[kind] * 2 ** 20;
-  const tooLarge = () => new UserError(`${path === 0 ? "Standard input" : path} is larger than the limit of ${fileLimits[kind]} MiB.`);
+  const tooLarge = () => new UserError(`${name} is larger than the limit of ${fileLimits[kind]} MiB.`);
   const file = typeof path === "number" ? path : openSync(path, "r");
   try {
     if (fstatSync(file).size > most) throw tooLarge();
@@ -25,5 +34,15 @@ export function readInput(path: string | number, kind: keyof typeof fileLimits):
     return Buffer.concat(chunks);
   } finally {
     if (file !== path) closeSync(file);
+  }
+}
+
+/** As `readInput`, but every failure is a UserError that names the file as `what`. */
+export function readNamedInput(path: string | number, kind: keyof typeof fileLimits, what: string): Buffer {
+  try {
+    return readInput(path, kind, what);
+  } catch (cause) {
+    if (cause instanceof UserError) throw cause;
+    throw new UserError(`${what} cannot be read: ${(cause as NodeJS.ErrnoException).code ?? String(cause)}.`);
   }
 }

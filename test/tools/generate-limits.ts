@@ -5,6 +5,7 @@ import { resolve } from "node:path";
 import { formatCount, limits } from "../../constructs/spec/limits.js";
 import { clusterSchema, follow, type SchemaNode } from "../../constructs/spec/schema.js";
 import { fileLimits } from "../../provider/base/read-input.js";
+import { yamlLimits } from "../../provider/base/yaml/syntax.js";
 
 const target = resolve(import.meta.dirname, "../../docs/reference/limits.md");
 
@@ -40,7 +41,13 @@ const rows: readonly Row[] = [
   ["Nesting, in a spec; an object must not contain itself", limits.depth, "levels"],
   ["The file of `--ca`", fileLimits.certificates, "MiB"],
   ["A passphrase file", fileLimits.passphrase, "MiB"],
-  ["A kubeconfig file, for `kubeconfig --merge`", fileLimits.kubeconfig, "MiB"],
+  ["A kubeconfig file, for `kubeconfig --merge` and `capi`", fileLimits.kubeconfig, "MiB"],
+  ["The manifest at an addon's `source.url`", fileLimits.manifest, "MiB"],
+  ["The fleet file", fileLimits.fleet, "MiB"],
+  ["The file of `serve apply`", fileLimits.service, "MiB"],
+  ["The version file of `upgrade`", fileLimits.version, "MiB"],
+  ["One [YAML](yaml.md) document", yamlLimits.tokens, "YAML tokens"],
+  ["Nesting, in a YAML or JSON document", yamlLimits.depth, "levels"],
   ["A state, stack or bundle file, for `handover`", fileLimits.state, "MiB"],
 ];
 
@@ -54,7 +61,7 @@ The constructs check these limits at synth, and the provider at \`terraform vali
 |---|---:|---|
 ${rows.map(([what, most, unit]) => `| ${what} | ${formatCount(most)} | ${unit} |`).join("\n")}
 
-Many fields have a stricter format; see the [constructs reference](constructs.md). Each \`honest_node_group\` is checked by itself, so in HCL the
+The size of a YAML text includes what its aliases stand for. Many fields have a stricter format; see the [constructs reference](constructs.md). Each \`honest_node_group\` is checked by itself, so in HCL the
 sums over a cluster are not enforced. The [cloud](../clouds/index.md) also limits a machine's compressed user-data, which the plan checks.
 \`addNodeGroup\` builds each group as it is added, so it refuses a sum only after the work for the groups that fit.
 

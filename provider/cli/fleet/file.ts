@@ -1,14 +1,13 @@
 // The fleet file: the stacks of shards and of clusters, and the rules of a rollout.
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { parseDocument } from "yaml";
 import { toMilliseconds } from "../../../constructs/spec/duration.js";
 import { isRecord } from "../../base/json.js";
 import { UserError } from "../../base/user-error.js";
+import { charactersOf, readSettings, readYamlFile } from "../../base/yaml/read.js";
 import { defaultRolloutPolicy, type RolloutPolicy } from "../../fleet/waves.js";
 import { containsStack, stackFolder } from "../../terraform/runner/state.js";
 import { type Flag, type FlagValues, first, type Io } from "../command.js";
-import { readTextFile } from "../text-file.js";
 
 export interface FleetStack {
   /** Its path relative to the fleet file. */
@@ -118,10 +117,8 @@ export function readFleet(flags: FlagValues, { cwd }: Pick<Io, "cwd">): Fleet {
   const file = first(flags, "fleet") ?? defaultFile;
   const path = resolve(cwd, file);
   if (!existsSync(path)) throw new UserError(`Fleet file ${path} does not exist. Pass --fleet FILE; docs/guides/shards.md has the format.`);
-  const document = parseDocument(readTextFile(path, "fleet", file));
-  if (document.errors[0])
-    throw new UserError(`${file} is not valid YAML: ${document.errors[0].message.split("\n")[0]?.replace(/:$/, "")}.`);
-  const { shards, clusters, rollout } = fields(document.toJS(), file, ["shards", "clusters", "rollout"]);
+  const data = readSettings(readYamlFile(path, "fleet", file), file, charactersOf("fleet"));
+  const { shards, clusters, rollout } = fields(data, file, ["shards", "clusters", "rollout"]);
   const root = dirname(path);
   const stacks = listOf(clusters).flatMap((entry, index) => stacksOf(entry, `${file}: clusters[${index}]`, root));
   // The first entry of a stack counts, so one with settings can precede a "*" that matches it too.

@@ -1,11 +1,11 @@
 // The entry of the service's bundle: what `serve` and its subcommands do.
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { tryLock } from "../../base/lock.js";
 import { identityOf } from "../../base/process-identity.js";
 import { shellWord } from "../../base/shell.js";
 import { UserError } from "../../base/user-error.js";
+import { readYamlFile } from "../../base/yaml/read.js";
 import { Refusal } from "../../service/core/errors.js";
 import { jsonLog } from "../../service/core/log.js";
 import { keyLines, profileName, type Welcome, welcome } from "../../service/server/first-start.js";
@@ -101,7 +101,7 @@ async function migrate(flags: FlagValues, io: Io): Promise<void> {
 
 async function apply(flags: FlagValues, io: Io): Promise<void> {
   const file = required(flags, "file");
-  const declaration = parseDeclaration(readFileSync(resolve(io.cwd, file), "utf8"), file);
+  const declaration = parseDeclaration(readYamlFile(resolve(io.cwd, file), "service", file), file);
   await withStore(flags, io, async ({ db, vault }) => {
     for (const [path, id] of await declare(db, vault, declaration, io.env)) io.out(`${path} ${id}\n`);
   });

@@ -1,6 +1,7 @@
 // Renders a chart with `helm template` and separates its hooks from its objects.
 import { yamlSafeJson } from "../../base/json-text.js";
-import { InvalidManifest, parseManifest } from "../kube/manifest.js";
+import { InvalidDocument } from "../../base/yaml/error.js";
+import { parseManifest } from "../kube/manifest.js";
 import type { KubeObject } from "../kube/object.js";
 import type { Chart } from "./chart.js";
 import { HelmFailed } from "./error.js";
@@ -85,7 +86,7 @@ export function renderChart(chart: Chart, release: Release, options: HelmOptions
     try {
       return separateHooks(parseManifest(out));
     } catch (cause) {
-      throw cause instanceof InvalidManifest ? new HelmFailed("chart-render", `${what}: in Helm's output, ${cause.message}`) : cause;
+      throw cause instanceof InvalidDocument ? new HelmFailed("chart-render", `${what}: in Helm's output, ${cause.message}`) : cause;
     }
   });
 }

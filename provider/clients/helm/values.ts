@@ -1,7 +1,9 @@
 // Chart values.
 
+import { limits } from "../../../constructs/spec/limits.js";
 import { isRecord } from "../../base/json.js";
-import { InvalidManifest, parseDocuments } from "../kube/manifest.js";
+import { InvalidDocument } from "../../base/yaml/error.js";
+import { readDocuments } from "../../base/yaml/read.js";
 
 export type Values = Readonly<Record<string, unknown>>;
 
@@ -17,12 +19,12 @@ export function mergeValues(...layers: readonly Values[]): Values {
 
 /**
  * Reads a values file in YAML or JSON.
- * @throws InvalidManifest
+ * @throws InvalidDocument
  */
 export function parseValues(text: string): Values {
-  const layers = parseDocuments(text).map(({ line, value }) => {
+  const layers = readDocuments(text, limits.document).map(({ line, value }) => {
     if (isRecord(value)) return value;
-    throw new InvalidManifest(`line ${line} must start a map of values; got a ${Array.isArray(value) ? "list" : typeof value}`);
+    throw new InvalidDocument(`line ${line} must start a map of values; got a ${Array.isArray(value) ? "list" : typeof value}`);
   });
   return mergeValues(...layers);
 }

@@ -2,10 +2,10 @@
 import { chmodSync, mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, dirname, isAbsolute, join, sep } from "node:path";
+import { decodeText } from "../../base/encoding.js";
 import type { Environment } from "../../base/environment.js";
 import { readInput } from "../../base/read-input.js";
 import { UserError } from "../../base/user-error.js";
-import { decodeText } from "./encoding.js";
 import { type ConfigFile, mergeKubeconfig, parseKubeconfig } from "./merge.js";
 import { DamagedFileError, overwrite } from "./overwrite.js";
 import type { Kubeconfig } from "./render.js";

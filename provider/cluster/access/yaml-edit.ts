@@ -1,9 +1,11 @@
 // Edits YAML or JSON as text. kubectl reads YAML 1.1, so parsing and printing a whole file would change values ("off", 0755) and
 // drop comments. Bytes outside an edit stay, and each edit is verified by parsing its result.
 import { isDeepStrictEqual } from "node:util";
-import { isCollection, isMap, isNode, isPair, isScalar, isSeq, parseAllDocuments, type YAMLMap, type YAMLSeq } from "yaml";
+import { isCollection, isMap, isNode, isPair, isScalar, isSeq, type YAMLMap, type YAMLSeq } from "yaml";
 import { yamlSafeJson } from "../../base/json-text.js";
 import { UserError } from "../../base/user-error.js";
+import { InvalidDocument } from "../../base/yaml/error.js";
+import { charactersOf, readFirstDocument } from "../../base/yaml/read.js";
 import { yamlText } from "./yaml-text.js";
 
 export type Path = readonly (string | number)[];
@@ -26,18 +28,12 @@ export function parseYaml(text: string): ParsedYaml {
   if (/\r(?!\n)|[\u0085\u2028\u2029]/.test(text)) throw new UserError("it has line breaks other than LF and CRLF. Replace them with LF.");
   // kubectl takes it for part of a key or skips the character after it; this parser drops it
   if (/^\ufeff/m.test(text)) throw new UserError("it has a second byte order mark. Remove that mark.");
-  const [document] = parseAllDocuments(text, { version: "1.1", merge: true, logLevel: "silent" });
-  const [problem] = document?.errors ?? [];
-  // The parser's own message quotes the file, which holds keys.
-  if (problem) {
-    const cause = problem.code.toLowerCase().replaceAll("_", " ");
-    throw new UserError(`it is not valid YAML at line ${problem.linePos?.[0].line ?? 1} (${cause}). Correct that line.`);
-  }
   try {
-    // Through JSON, as in kubectl; an alias becomes a copy.
-    return { text, root: document?.contents, data: JSON.parse(JSON.stringify(document?.toJS({ maxAliasCount: 10_000 }) ?? null)) };
-  } catch {
-    throw new UserError("its YAML aliases are undefined, circular or too many. Replace them with their values.");
+    const { root, data } = readFirstDocument(text, charactersOf("kubeconfig"));
+    // An alias becomes a copy, so that an edit changes one place.
+    return { text, root, data: JSON.parse(JSON.stringify(data)) };
+  } catch (cause) {
+    throw cause instanceof InvalidDocument ? new UserError(`${cause.message}. Correct that line.`) : cause;
   }
 }
 

@@ -1,6 +1,10 @@
 // Produces an addon's objects from its source: a manifest, a URL, a chart or the catalogue.
-import { mkdir, readFile } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
+import { limits } from "../../../constructs/spec/limits.js";
+import { UserError } from "../../base/user-error.js";
+import { InvalidDocument } from "../../base/yaml/error.js";
+import { readYamlFile } from "../../base/yaml/read.js";
 import type { Chart } from "../../clients/helm/chart.js";
 import { HelmFailed } from "../../clients/helm/error.js";
 import type { HelmOptions } from "../../clients/helm/program.js";
@@ -9,7 +13,7 @@ import type { Values } from "../../clients/helm/values.js";
 import { type Access, certificateMinutes, providerIdentity } from "../../clients/kube/access.js";
 import type { KubeClient } from "../../clients/kube/client.js";
 import { servedApis } from "../../clients/kube/discovery.js";
-import { InvalidManifest, parseManifest } from "../../clients/kube/manifest.js";
+import { parseManifest } from "../../clients/kube/manifest.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { cacheRoot, exists, sha256Of, withLock } from "../../clients/mirror/cache.js";
 import { download } from "../../clients/mirror/download.js";
@@ -46,9 +50,9 @@ async function fetchManifest(url: string, sha256: string, { signal, env }: HelmO
       if (!(await exists(target)) || (await sha256Of(target)) !== sha256) await download(fetcher, { url, target, sha256 });
     };
     await withLock(`${target}.lock`, () => undefined, signal, fetch);
-    return await readFile(target, "utf8");
+    return readYamlFile(target, "manifest", "The manifest at source.url");
   } catch (cause) {
-    if (!(cause instanceof MirrorFailed)) throw cause;
+    if (!(cause instanceof MirrorFailed)) throw cause instanceof UserError ? new AddonFailed("source", cause.message) : cause;
     // The query of a presigned URL is a credential.
     throw new AddonFailed("source", `Could not download source.url ${cause.message.replaceAll(url, url.replace(/\?.*/s, ""))}.`);
   } finally {
@@ -56,13 +60,13 @@ async function fetchManifest(url: string, sha256: string, { signal, env }: HelmO
   }
 }
 
-function objectsOf(text: string, attribute: string): readonly KubeObject[] {
+function objectsOf(text: string, attribute: string, most?: number): readonly KubeObject[] {
   try {
-    const objects = parseManifest(text);
+    const objects = parseManifest(text, most);
     if (objects.length > 0) return objects;
-    throw new InvalidManifest("there is no object. To delete all of its objects, remove the addon");
+    throw new InvalidDocument("there is no object. To delete all of its objects, remove the addon");
   } catch (cause) {
-    throw cause instanceof InvalidManifest ? new AddonFailed("invalid", `In ${attribute}, ${cause.message}.`) : cause;
+    throw cause instanceof InvalidDocument ? new AddonFailed("invalid", `In ${attribute}, ${cause.message}.`) : cause;
   }
 }
 
@@ -96,7 +100,7 @@ async function renderSource(input: RenderInput, options: HelmOptions): Promise<R
     case "chart":
       return renderRelease(source.chart, input, options);
     case "manifest":
-      return separateHooks(objectsOf(source.text, "manifest"));
+      return separateHooks(objectsOf(source.text, "manifest", limits.manifest));
     case "url":
       return separateHooks(objectsOf(await fetchManifest(source.url, source.sha256, options), "the manifest at source.url"));
     case "built-in":

@@ -1,8 +1,8 @@
 // Renders a honest_addon, and previews the result for the plan. Loaded only when an input has changed.
 
+import { InvalidDocument } from "../../base/yaml/error.js";
 import { mergeValues, parseValues, type Values } from "../../clients/helm/values.js";
 import { placeObjects } from "../../clients/kube/discovery.js";
-import { InvalidManifest } from "../../clients/kube/manifest.js";
 import { describeChanges } from "../../cluster/addons/changes.js";
 import type { Rendering } from "../../cluster/addons/install.js";
 import { AddonFailed } from "../../cluster/addons/operation.js";
@@ -16,7 +16,7 @@ function valuesIn(text: string, attribute: string): Values {
   try {
     return parseValues(text);
   } catch (cause) {
-    throw cause instanceof InvalidManifest ? new AddonFailed("invalid", `In ${attribute}, ${cause.message}. Use YAML or JSON.`) : cause;
+    throw cause instanceof InvalidDocument ? new AddonFailed("invalid", `In ${attribute}, ${cause.message}. Use YAML or JSON.`) : cause;
   }
 }
 

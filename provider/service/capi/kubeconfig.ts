@@ -1,22 +1,26 @@
 // Reads the current context of a kubeconfig, for a controller that runs outside its management cluster.
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { parse } from "yaml";
 import { isRecord } from "../../base/json.js";
 import { UserError } from "../../base/user-error.js";
+import { InvalidDocument } from "../../base/yaml/error.js";
+import { charactersOf, readFirstDocument, readYamlFile } from "../../base/yaml/read.js";
 import type { Credentials } from "../../manager/account.js";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function contextIn(path: string): { readonly cluster: Fields; readonly user: Fields } {
-  const text = readFileSync(path, "utf8");
-  let config: Fields;
+function configIn(path: string): Fields {
+  const where = `The kubeconfig ${path}`;
   try {
-    config = parse(text) ?? {};
-  } catch {
-    // The parser's message would quote a key.
-    throw new UserError(`The kubeconfig ${path} is neither YAML nor JSON.`);
+    const { data } = readFirstDocument(readYamlFile(path, "kubeconfig", where), charactersOf("kubeconfig"));
+    return isRecord(data) ? data : {};
+  } catch (cause) {
+    throw cause instanceof InvalidDocument ? new UserError(`${where} is neither YAML nor JSON: ${cause.message}.`) : cause;
   }
+}
+
+function contextIn(path: string): { readonly cluster: Fields; readonly user: Fields } {
+  const config = configIn(path);
   const entry = (kind: string, name: unknown): Fields => {
     const all = config[`${kind}s`];
     const found: unknown = Array.isArray(all) ? all.find((one) => one?.name === name)?.[kind] : undefined;

@@ -1,9 +1,9 @@
 // The file of `serve apply`: shards, organizations, projects and service accounts.
 import { Ajv } from "ajv";
-import { parse as parseYaml, YAMLParseError } from "yaml";
 import { wordProblem } from "../../../constructs/spec/problem.js";
 import { defaultVersion } from "../../../constructs/spec/version.js";
 import { UserError } from "../../base/user-error.js";
+import { charactersOf, readSettings } from "../../base/yaml/read.js";
 import { parseSpec } from "../../composite/input.js";
 import { type BillingDeclaration, checkPrices } from "../billing/prices.js";
 import { sampleHandle } from "../clusters/management-clusters.js";
@@ -88,12 +88,7 @@ function settingsProblems(settings: ProjectSettings): readonly string[] {
 
 /** Reads YAML or JSON. `where` names the file in errors. */
 export function parseDeclaration(source: string, where: string): Declaration {
-  let data: unknown;
-  try {
-    data = parseYaml(source);
-  } catch (cause) {
-    throw cause instanceof YAMLParseError ? new UserError(`${where} is neither YAML nor JSON: ${cause.message}`) : cause;
-  }
+  const data = readSettings(source, where, charactersOf("service"));
   const validate = new Ajv({ verbose: true }).compile<Declaration>(schema);
   if (!validate(data)) throw new UserError(`${where}: ${(validate.errors ?? []).slice(0, 1).map(schemaProblem).join("")}`);
   const problems = Object.entries(data.organizations ?? {}).flatMap(([organization, { projects, quota }]) =>

@@ -1,5 +1,5 @@
 // Reads how a kubeadm cluster is set up. The flags come from the static pods, because kubeadm's ConfigMap misses edits of the manifests.
-import { parse } from "yaml";
+import { charactersOf, readDocuments } from "../../../base/yaml/read.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
 import { specAs, statusAs } from "../../../clients/kube/kinds.js";
 import { markerFrom, markerKey } from "../../../clients/kube/marker.js";
@@ -84,7 +84,7 @@ const surveyedNode = (node: KubeObject): SurveyedNode => ({
 function document(object: KubeObject | undefined, key: string): Readonly<Record<string, unknown>> | null {
   const text = string(record(object?.data)[key]);
   try {
-    return text === null ? null : record(parse(text));
+    return text === null ? null : record(readDocuments(text, charactersOf("manifest"))[0]?.value);
   } catch {
     return null;
   }

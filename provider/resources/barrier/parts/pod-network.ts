@@ -3,6 +3,7 @@ import { type CatalogueRelease, findRelease, keptAddonVersion } from "../../../.
 import { type ChartCni, isChartCni } from "../../../../constructs/spec/pod-networks.js";
 import { componentVersion } from "../../../../constructs/spec/spellings.js";
 import { UserError } from "../../../base/user-error.js";
+import { InvalidDocument } from "../../../base/yaml/error.js";
 import type { Values as ChartValues } from "../../../clients/helm/values.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import type { PodNetworkInput } from "../../../cluster/addons/catalogue/pod-network-values.js";
@@ -60,9 +61,8 @@ function releaseOf(barrier: Inputs): CatalogueRelease {
 }
 
 async function valuesOf(barrier: Inputs): Promise<ChartValues> {
-  const [{ parseValues }, { InvalidManifest }, { podNetworkValues }] = await Promise.all([
+  const [{ parseValues }, { podNetworkValues }] = await Promise.all([
     import("../../../clients/helm/values.js"),
-    import("../../../clients/kube/manifest.js"),
     import("../../../cluster/addons/catalogue/pod-network-values.js"),
   ]);
   const { cni, cni_values, endpoint_name, endpoint_port, pod_ipv4_cidr } = decode(barrier);
@@ -70,7 +70,7 @@ async function valuesOf(barrier: Inputs): Promise<ChartValues> {
   try {
     return podNetworkValues(cni as ChartCni, cluster, parseValues(cni_values ?? ""));
   } catch (cause) {
-    throw cause instanceof InvalidManifest ? new UserError(`cni_values is not valid YAML or JSON: ${cause.message}.`) : cause;
+    throw cause instanceof InvalidDocument ? new UserError(`cni_values is not valid YAML or JSON: ${cause.message}.`) : cause;
   }
 }
 

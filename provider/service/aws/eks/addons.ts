@@ -1,8 +1,8 @@
 // The operations on addons.
 import { supportedVersions } from "../../../../constructs/spec/version.js";
 import type { Json } from "../../../base/json.js";
+import { InvalidDocument } from "../../../base/yaml/error.js";
 import { parseValues } from "../../../clients/helm/values.js";
-import { InvalidManifest } from "../../../clients/kube/manifest.js";
 import { type OfferedAddon, offeredAddons } from "../../clusters/catalogue.js";
 import { minorOf, versionOf } from "../../clusters/lifecycle.js";
 import { builtInAddons } from "../../core/configuration.js";
@@ -35,7 +35,7 @@ export function checkValues(name: string, text: string | undefined): string | un
       throw invalid("configurationValues", `${name} is part of the cluster, and has no values.`);
     return text;
   } catch (cause) {
-    throw cause instanceof InvalidManifest ? invalid("configurationValues", `must be a JSON or YAML object: ${cause.message}.`) : cause;
+    throw cause instanceof InvalidDocument ? invalid("configurationValues", `must be a JSON or YAML object: ${cause.message}.`) : cause;
   }
 }
 

@@ -32,7 +32,7 @@ rollout: { soak: 1 hour, percent: 25%, max_parallel: "2", max_availability_drop:
 });
 
 it.each([
-  ["clusters: [", "fleet.yaml is not valid YAML"],
+  ["clusters: [", "In fleet.yaml, line 1 is not valid YAML"],
   ["- a", "Allowed: a mapping with shards, clusters, rollout"],
   ["cluster: []", 'unknown key "cluster"'],
   ["clusters: [clusters/a, missing]", 'fleet.yaml: clusters[1] is "missing". Allowed: a folder with .tf files'],

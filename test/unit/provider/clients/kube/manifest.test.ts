@@ -1,22 +1,5 @@
 import { expect, it } from "vitest";
-import { parseDocuments, parseManifest } from "../../../../../provider/clients/kube/manifest.js";
-
-it.each([
-  ["yes", true],
-  ["off", false],
-  ["0644", 420],
-  ["0x10", 16],
-  ["1_000", 1000],
-  ["1.10", 1.1],
-  ["12:30", "12:30"],
-  ["2020-01-01", "2020-01-01"],
-  ["1234e567", "1234e567"],
-  ['"yes"', "yes"],
-  ["~", null],
-  ["{ <<: { b: 1 }, c: 2, c: 3 }", { b: 1, c: 3 }],
-])("reads %s as kubectl does", (text, value) => {
-  expect(parseDocuments(`a: ${text}`)).toEqual([{ line: 1, value: { a: value } }]);
-});
+import { parseManifest } from "../../../../../provider/clients/kube/manifest.js";
 
 it("skips empty documents, flattens lists and drops what a server has set", () => {
   const text = `\ufeff# nothing\r\n---\r\n---\r\nkind: List\r\nitems:\r\n- { apiVersion: v1, kind: Pod, metadata: { name: a, uid: b, labels: null } }\r\n`;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { parse } from "yaml";
-import { decodeText } from "../../../../../provider/cluster/access/encoding.js";
+import { decodeText } from "../../../../../provider/base/encoding.js";
 import { forms, type MergeOptions, mergeInto, plain } from "../../../../support/fixtures/kubeconfig-forms.js";
 
 vi.mock("node:fs", async (original) => {
@@ -55,8 +55,8 @@ describe("the text", () => {
     ["CR line breaks", plain.replaceAll("\n", "\r"), /line breaks/],
     ["two byte order marks", `\ufeff\ufeff${plain}`, /second byte order mark/],
     ["a block scalar without a final line break", `${plain}      installHint: |\n        text`, /ends in a block scalar/],
-    ["a duplicate key", `${plain}users: []\n`, /line 22 \(duplicate key\)/],
-    ["an undefined alias", "users: *none\n", /aliases/],
+    ["a duplicate key", `${plain}users: []\n`, /line 22 is not valid YAML \(duplicate key\)/],
+    ["an undefined alias", "users: *none\n", /line 1 has an alias that cannot be resolved/],
     ["a list that an alias shares", "clusters: &all\n- name: a\nusers: *all\n", /clusters.1 cannot be edited/],
     ["an anchor on current-context", "current-context: &c a\ncontexts:\n- name: *c\n", /current-context cannot be edited/],
     ["a merge key at the top", "current-context: a\n<<: {current-context: b}\n", /merge key/],

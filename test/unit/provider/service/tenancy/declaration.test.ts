@@ -5,7 +5,7 @@ const withProject = (more: object): string =>
   JSON.stringify({ organizations: { acme: { projects: { web: { cluster: { iaas: { local: {} } }, zones: ["a"], ...more } } } } });
 
 it.each([
-  ["a: [", /^f is neither YAML nor JSON/],
+  ["a: [", /^In f, line 1 is not valid YAML/],
   ["", /^f: The document: must be object/],
   ["shards: { a: { capacity: 501 } }", /^f: shards\.a\.capacity: must be <= 500; got 501/],
   [withProject({ quotas: {} }), /projects\.web\.quotas: unknown field\. Allowed: cluster, /],

@@ -1,0 +1,37 @@
+// JSON objects in a row, as `jq -c` prints them. kubectl reads them, although they are not YAML.
+import { tooDeep, yamlLimits } from "./syntax.js";
+
+/** Where the string that starts at `start` has its closing quote. */
+function endOfString(text: string, start: number): number {
+  let at = start + 1;
+  while (at < text.length && text[at] !== '"') at += text[at] === "\\" ? 2 : 1;
+  return at;
+}
+
+/** undefined if the text is anything else. */
+export function jsonObjects(text: string): readonly { readonly line: number; readonly value: unknown }[] | undefined {
+  const found: { line: number; value: unknown }[] = [];
+  let start = { at: 0, line: 1 };
+  let line = 1;
+  let depth = 0;
+  for (let at = 0; at < text.length; at += 1) {
+    const character = text.charAt(at);
+    if (character === "\n") line += 1;
+    if (depth === 0) {
+      if (!"{ \t\r\n".includes(character)) return undefined;
+      start = { at, line };
+    }
+    if (character === '"') at = endOfString(text, at);
+    if (character === "{" || character === "[") depth += 1;
+    if (depth > yamlLimits.depth) throw tooDeep(line);
+    if (character !== "}" && character !== "]") continue;
+    depth -= 1;
+    if (depth > 0) continue;
+    try {
+      found.push({ line: start.line, value: JSON.parse(text.slice(start.at, at + 1)) });
+    } catch {
+      return undefined;
+    }
+  }
+  return depth === 0 ? found : undefined;
+}
