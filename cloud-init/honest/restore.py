@@ -26,7 +26,9 @@ BLOCK = 1 << 20
 MAGIC = b"HPSEAL1\n"
 HEAD, MAC, ROUNDS = 24, 32, 600_000
 # watchers hold revisions of a future that is lost; what they ask for next has to be gone, not to come
-BUMP = "1000000000"
+BUMP = 10**9
+# each restore number has its own range of revisions: with a fixed bump, a second restore would repeat those of the first
+REVISIONS = 10**12
 
 
 def problem(doc):
@@ -96,13 +98,13 @@ def unpack(doc):
     if sealed:
         plain += ".db"
         unseal(asked["passphrase"], plain)
-    ours(doc, plain)
+    revision = ours(doc, plain)
     shutil.rmtree(target + ".part", ignore_errors=True)
     address = "https://%s:2380"
     cluster = ",".join("%s=%s" % (n, address % a) for n, a in sorted(doc["members"].items()))
     argv = ["etcdutl", "snapshot", "restore", plain, "--data-dir", target + ".part", "--name", doc["node"]["name"]]
     argv += ["--initial-cluster", cluster, "--initial-cluster-token", peer.token(doc)]
-    argv += ["--initial-advertise-peer-urls", address % own_address(doc), "--bump-revision", BUMP, "--mark-compacted"]
+    argv += ["--initial-advertise-peer-urls", address % own_address(doc), *bump(doc, revision)]
     try:
         run(argv, timeout=3600)
     except StageError as cause:
@@ -111,6 +113,11 @@ def unpack(doc):
     os.rename(target + ".part", target)
     for path in {FILE, plain}:
         os.remove(path)
+
+
+def bump(doc: dict, revision: int) -> list[str]:
+    """The flags that put a snapshot at `revision` past every revision that a client has seen."""
+    return ["--bump-revision", str(max(BUMP, doc["etcd"]["number"] * REVISIONS - revision)), "--mark-compacted"]
 
 
 def fetch(doc, url, wanted):
@@ -156,8 +163,9 @@ def unseal(passphrase, target):
 
 
 def ours(doc, path):
-    """A snapshot of this cluster, and none of a newer version than this machine's."""
-    found = json.loads(run(["etcdutl", "snapshot", "status", path, "-w", "json"])).get("version") or "0"
+    """A snapshot of this cluster, and none of a newer version than this machine's. Returns its revision."""
+    status = json.loads(run(["etcdutl", "snapshot", "status", path, "-w", "json"]))
+    found = status.get("version") or "0"
     with open(path, "rb") as f, mmap.mmap(f.fileno(), 0, access=mmap.ACCESS_READ) as data:
         # the barrier wrote it into the cluster that it handed over
         if data.find(doc["cluster"]["uid"].encode()) < 0:
@@ -166,6 +174,7 @@ def ours(doc, path):
     for what, theirs, mine in (("etcd", found, doc["runtime"]["etcd"]), ("Kubernetes", "1.%d" % served, doc["version"])):
         if minor(theirs) > minor(mine):
             raise StageError("the snapshot is from %s %s, but this node runs %s" % (what, theirs, mine))
+    return status["revision"]
 
 
 def minor(version):

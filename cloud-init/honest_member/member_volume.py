@@ -75,12 +75,12 @@ def unpack(doc: Document, source: Document, ca: str | None) -> None:
     if encrypted:
         plain += ".db"
         restore.unseal(source["passphrase"], plain)
-    restore.ours(doc, plain)
+    revision = restore.ours(doc, plain)
     shutil.rmtree(target + ".part", ignore_errors=True)
     name, url = doc["node"]["name"], doc["peer_url"]
     argv = ["etcdutl", "snapshot", "restore", plain, "--data-dir", target + ".part", "--name", name]
     argv += ["--initial-cluster", "%s=%s" % (name, url), "--initial-cluster-token", peer.token(doc)]
-    run([*argv, "--initial-advertise-peer-urls", url, "--bump-revision", restore.BUMP, "--mark-compacted"], timeout=3600)
+    run([*argv, "--initial-advertise-peer-urls", url, *restore.bump(doc, revision)], timeout=3600)
     os.rename(target + ".part", target)
     for path in {restore.FILE, plain}:
         os.remove(path)

@@ -28,7 +28,7 @@ def served(tmp_path, monkeypatch):
     def run(argv, timeout=0):
         calls.append(argv)
         if argv[2] == "status":
-            return json.dumps({"version": calls[0] if isinstance(calls[0], str) else "3.6.0"})
+            return json.dumps({"version": calls[0] if isinstance(calls[0], str) else "3.6.0", "revision": 700})
         os.makedirs(argv[argv.index("--data-dir") + 1] + "/member")
         with open(argv[3], "rb") as f:
             calls.append(f.read())
@@ -81,8 +81,22 @@ def test_a_good_snapshot_is_unpacked_for_this_member(tmp_path, served, closed):
     assert said["--initial-cluster-token"] == "u-1-1"
     assert said["--name"] == NAMES[0]
     assert said["--initial-advertise-peer-urls"] == "https://10.0.0.11:2380"
-    assert argv[-3:] == ["--bump-revision", "1000000000", "--mark-compacted"]
+    assert argv[-3:] == ["--bump-revision", str(10**12 - 700), "--mark-compacted"]
     assert not list(tmp_path.glob("fetched*"))
+
+
+@pytest.mark.parametrize("sources", [[0, 0, 0], [0, 1, 0], [0, 1, 2, 1]])
+def test_each_restore_starts_past_the_revisions_of_all_earlier_ones(sources):
+    """`sources` has, for each restore, the number of the restore after which its snapshot was taken."""
+    starts = [0]
+    for number, source in enumerate(sources, 1):
+        revision = starts[source] + 700
+        starts.append(revision + int(restore.bump({"etcd": {"number": number}}, revision)[1]))
+        assert starts[-1] > starts[-2] + 10**9
+
+
+def test_a_snapshot_from_beyond_the_range_of_its_number_is_still_bumped():
+    assert restore.bump({"etcd": {"number": 1}}, 5 * 10**12)[1] == str(10**9)
 
 
 @pytest.mark.world

@@ -55,6 +55,11 @@ describe("three control plane nodes", () => {
     expect(await whoItIs(cluster)).toEqual(before);
     await expect(cluster.kubectl("get", "configmap", "later")).rejects.toThrow(/not found/);
     expect(await cluster.kubectl("get", "configmap", "doomed", "-o", "jsonpath={.data.value}")).toBe("back");
+    // A client that resumes its watch must be told to list again. Otherwise kube-proxy and the kubelets miss changes in silence.
+    const watched = await cluster.kubectl(
+      ...["get", "--raw", `/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=${future}&timeoutSeconds=3`],
+    );
+    expect(JSON.parse(watched.trim().split("\n")[0] ?? "{}")).toMatchObject({ type: "ERROR", object: { code: 410 } });
     await cluster.allReady();
     await serves();
     await eventually(`number ${number}`, 40, async () =>
@@ -117,10 +122,6 @@ describe("three control plane nodes", () => {
     await cluster.synth({ number: 1, sha256: taken.sha256, url: taken.url, notAfter: soon(60) });
     await timed("restore of three control planes, disks lost");
     await isBack(1);
-    const watched = await cluster.kubectl(
-      ...["get", "--raw", `/api/v1/namespaces/default/configmaps?watch=1&resourceVersion=${future}&timeoutSeconds=3`],
-    );
-    expect(JSON.parse(watched.trim().split("\n")[0] ?? "{}")).toMatchObject({ type: "ERROR", object: { code: 410 } });
     const said = await writer.stop();
     console.log(JSON.stringify(said));
     onlyWhatCameLater(said);
@@ -129,6 +130,7 @@ describe("three control plane nodes", () => {
   it("go back once more while they live: what their disks hold is set aside", async () => {
     await cluster.kubectl("create", "configmap", "later", "--from-literal=value=lost");
     await cluster.kubectl("delete", "configmap", "doomed");
+    future = await cluster.kubectl("get", "configmap", "later", "-o", "jsonpath={.metadata.resourceVersion}");
     const writer = startWriter(cluster.client);
     await writesOn(writer);
     await cluster.synth({ number: 2, sha256: taken.sha256, url: taken.url, notAfter: soon(60) });
