@@ -37,12 +37,12 @@ const rules: readonly Rule[] = [
     packages: ["cdktf", "constructs"],
     why: "the only part that loads cdktf, and never the provider",
   },
-  { folder: "provider/base", ours: [], packages: ["undici"], why: "utilities that know neither clusters nor Terraform" },
+  { folder: "provider/base", ours: [], packages: ["undici", "yaml"], why: "utilities that know neither clusters nor Terraform" },
   { folder: "provider/fleet", ours: [], packages: [], pure: true, why: "the CLI and the service share one wave planner and one bill" },
   { folder: "provider/terraform", ours: [], packages: ["semver", "lossless-json"], why: "Terraform's protocol and CLI; knows no cluster" },
   { folder: "provider/terraform/framework", ours: [], packages: [], why: "resource authors do not see the wire format" },
   { folder: "provider/terraform/configuration", ours: [framework], packages: ["yaml"], why: "reads .tf files; knows no cluster" },
-  { folder: "provider/clients/kube", ours: [duration], packages: ["undici", "yaml", "tar-stream"], why: "a Kubernetes client" },
+  { folder: "provider/clients/kube", ours: [duration], packages: ["undici", "tar-stream"], why: "a Kubernetes client" },
   {
     folder: "provider/clients/pki",
     ours: ["constructs/blueprint/api-server.ts", "constructs/spec/content/pem.ts"],
@@ -63,7 +63,7 @@ const rules: readonly Rule[] = [
   },
   {
     folder: "provider/clients/helm",
-    ours: ["provider/clients/kube/", "provider/clients/mirror/", "provider/terraform/runner/find.ts"],
+    ours: ["constructs/spec/limits.ts", "provider/clients/kube/", "provider/clients/mirror/", "provider/terraform/runner/find.ts"],
     packages: [],
     why: "pulls and renders charts; knows no cluster",
   },
