@@ -109,7 +109,7 @@ describe.each([
   it("is checked, and the check prints its spec", async () => {
     const { stdout } = await must(oldProject.tool("adopt", "check", "--endpoint", old.endpoint, "--pki-folder", "pki", "--json"));
     const checked = JSON.parse(stdout) as { readonly spec: Props; readonly warnings: readonly { readonly code: string }[] };
-    expect(checked.warnings.map(({ code }) => code)).toEqual(["proxy.mode", "kubelet.self_signed"]);
+    expect(checked.warnings.map(({ code }) => code)).toEqual(["proxy.mode", "kubelet.self_signed", "kubelet.settings"]);
     expect(checked.spec).toMatchObject({ version: "1.36.3", control_plane: { component_flags: { "kube-apiserver.event-ttl": "2h" } } });
     spec = checked.spec;
   });

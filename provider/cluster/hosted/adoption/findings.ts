@@ -1,6 +1,9 @@
 // What stands against the adoption of a kubeadm cluster, and what adoption would change in it. Pure.
+
+import { addressAt, parseCidr } from "../../../../constructs/spec/cidr.js";
 import { isSupported, parseVersion, pinsOf, supportedVersionsText } from "../../../../constructs/spec/version.js";
 import { sortFlags } from "./flags.js";
+import { changedKubeletSettings } from "./kubelet-settings.js";
 import { type Component, etcdAddresses, flagsOf, type Survey } from "./survey.js";
 
 export interface Finding {
@@ -157,6 +160,8 @@ const usualCorefile = new Set(
 export function warnings(found: Survey): readonly Finding[] {
   const { lost } = sortFlags(found);
   const { barePods, localVolumes, proxyMode, corefile } = found;
+  const services = parseCidr(settingsOf(found).service_ipv4_cidr ?? "");
+  const kubelet = changedKubeletSettings(found.kubelet, services && addressAt(services, 10));
   return [
     ...when(
       lost.length > 0,
@@ -183,10 +188,16 @@ export function warnings(found: Survey): readonly Finding[] {
       "Set kubernetes_network_config.pod_ipv4_cidr to the range of your pod network.",
     ),
     ...when(
-      !found.kubeletsHaveSignedCertificates,
+      found.kubelet.serverTLSBootstrap !== true,
       "kubelet.self_signed",
       "The old kubelets have self-signed serving certificates, which the new API servers reject.",
       "Logs and exec of a pod work again once it runs in a node group.",
+    ),
+    ...when(
+      kubelet.length > 0,
+      "kubelet.settings",
+      `The kubelets of new node groups will not have these settings of the ConfigMap kubelet-config: ${kubelet.join(", ")}.`,
+      'Set those that you need in each node group\'s component_flags, such as "kubelet.max-pods" for maxPods.',
     ),
     ...when(
       barePods.length > 0,

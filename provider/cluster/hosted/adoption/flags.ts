@@ -5,7 +5,7 @@ import type { Component, Survey } from "./survey.js";
 const kubeconfigs = ["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig", "bind-address", "leader-elect"];
 
 /** What kubeadm sets by default, and flags that findings.ts judges. */
-const ownFlags: Readonly<Record<Exclude<Component, "etcd">, readonly string[]>> = {
+const ownFlags: Readonly<Record<Component, readonly string[]>> = {
   "kube-apiserver": [
     "advertise-address",
     "allow-privileged",
@@ -55,12 +55,34 @@ const ownFlags: Readonly<Record<Exclude<Component, "etcd">, readonly string[]>> 
     "node-cidr-mask-size-ipv4",
   ],
   "kube-scheduler": kubeconfigs,
+  etcd: [
+    "advertise-client-urls",
+    "cert-file",
+    "client-cert-auth",
+    "data-dir",
+    "initial-advertise-peer-urls",
+    "initial-cluster",
+    "initial-cluster-state",
+    "key-file",
+    "listen-client-urls",
+    "listen-peer-urls",
+    "name",
+    "peer-cert-file",
+    "peer-client-cert-auth",
+    "peer-key-file",
+    "peer-trusted-ca-file",
+    "trusted-ca-file",
+  ],
 };
 
 const defaults: Readonly<Record<string, string>> = {
   "kube-apiserver.authorization-mode": "Node,RBAC",
   "kube-apiserver.enable-admission-plugins": "NodeRestriction",
   "kube-controller-manager.controllers": "*,bootstrapsigner,tokencleaner",
+  "etcd.feature-gates": "InitialCorruptCheck=true",
+  "etcd.listen-metrics-urls": "http://127.0.0.1:2381",
+  "etcd.snapshot-count": "10000",
+  "etcd.watch-progress-notify-interval": "5s",
 };
 
 export interface SortedFlags {
@@ -72,11 +94,9 @@ export interface SortedFlags {
 
 export function sortFlags({ staticPods }: Survey): SortedFlags {
   const given = staticPods.flatMap(({ component, flags }) =>
-    component === "etcd"
-      ? []
-      : Object.entries(flags).flatMap(([name, value]) =>
-          ownFlags[component].includes(name) ? [] : [[`${component}.${name}`, value] as const],
-        ),
+    Object.entries(flags).flatMap(([name, value]) =>
+      ownFlags[component].includes(name) ? [] : [[`${component}.${name}`, value] as const],
+    ),
   );
   const added = [...new Map(given.filter(([key, value]) => defaults[key] !== value))];
   const isAllowed = ([key, value]: readonly [string, string]): boolean => hostedFlagProblems({ [key]: value }, []).length === 0;

@@ -39,7 +39,8 @@ export interface Survey {
   readonly corefile: string | null;
   /** null if the cluster has no kube-proxy. */
   readonly proxyMode: string | null;
-  readonly kubeletsHaveSignedCertificates: boolean;
+  /** The KubeletConfiguration that kubeadm gives every node. */
+  readonly kubelet: Readonly<Record<string, unknown>>;
   /** "namespace/name" of pods that no controller would recreate. */
   readonly barePods: readonly string[];
   /** PersistentVolumes whose data is on one node. */
@@ -67,8 +68,12 @@ function flagsIn(words: readonly string[]): Readonly<Record<string, string>> {
 function staticPod(pod: KubeObject): readonly StaticPod[] {
   const component = components.find((name) => name === pod.metadata.labels?.component);
   if (component === undefined || pod.metadata.namespace !== systemNamespace || pod.metadata.labels?.tier !== "control-plane") return [];
-  const { command = [], args = [], image = null } = specAs("Pod", pod).containers?.[0] ?? {};
-  const flags = flagsIn([...command, ...args]);
+  const { command = [], args = [], env = [], image = null } = specAs("Pod", pod).containers?.[0] ?? {};
+  // etcd also takes each flag from a variable, such as ETCD_QUOTA_BACKEND_BYTES.
+  const variables = env
+    .filter(({ name }) => component === "etcd" && name.startsWith("ETCD_"))
+    .map(({ name, value = "" }) => `--${name.slice("ETCD_".length).toLowerCase().replaceAll("_", "-")}=${value}`);
+  const flags = flagsIn([...variables, ...command, ...args]);
   return [{ component, node: specAs("Pod", pod).nodeName ?? "", ready: isReady(pod), version: versionIn(image), flags }];
 }
 
@@ -123,7 +128,7 @@ export async function survey(client: KubeClient, call: CallOptions): Promise<Out
     tokenKeys: jwks.ok ? list(record(JSON.parse(jwks.value)).keys).map((key) => String(record(key).kid)) : [],
     corefile: string(record(maps.get("coredns")?.data).Corefile),
     proxyMode: proxy && (string(proxy.mode) ?? "iptables"),
-    kubeletsHaveSignedCertificates: document(maps.get("kubelet-config"), "kubelet")?.serverTLSBootstrap === true,
+    kubelet: document(maps.get("kubelet-config"), "kubelet") ?? {},
     barePods: pods.value.filter(isBare).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
     localVolumes: volumes.value.filter(({ spec }) => record(spec).local || record(spec).hostPath).map(({ metadata }) => metadata.name),
   });

@@ -92,6 +92,30 @@ it("suggests a spec that is valid, and that the first apply accepts", async () =
   ]);
 });
 
+it("carries or names every etcd flag that kubeadm does not set", async () => {
+  const kubeadm = ["--name=cp", "--snapshot-count=10000", "--feature-gates=InitialCorruptCheck=true"];
+  const { found, warnings } = await check({ flags: { etcd: [...kubeadm, "--quota-backend-bytes=8589934592", "--metrics=extensive"] } });
+  const { component_flags } = suggestedSpec(found, { endpoint: "https://192.0.2.10:6443", pki_folder: "/pki" }).control_plane;
+  expect(component_flags).toEqual({ "etcd.quota-backend-bytes": "8589934592" });
+  expect(warnings.map(({ message }) => message)).toEqual(["A hosted control plane cannot take these flags: etcd.metrics."]);
+});
+
+it("names every kubelet setting that kubeadm does not set", async () => {
+  const kubeadm = {
+    authentication: { anonymous: { enabled: false }, webhook: { cacheTTL: "0s", enabled: true } },
+    clusterDNS: ["10.96.0.10"],
+    logging: { flushFrequency: 0, options: { json: { infoBufferSize: "0" } } },
+    memorySwap: {},
+    serverTLSBootstrap: true,
+  };
+  const warned = async (config: object) =>
+    (await check({ configMaps: { "kubelet-config": { kubelet: JSON.stringify(config) } } })).warnings;
+  expect(await warned(kubeadm)).toEqual([]);
+  expect(await warned({ ...kubeadm, clusterDNS: ["169.254.25.10"], maxPods: 250, serializeImagePulls: false })).toMatchObject([
+    { code: "kubelet.settings", message: expect.stringContaining(": clusterDNS, maxPods, serializeImagePulls.") },
+  ]);
+});
+
 describe("finds", () => {
   it.each<[string, Changes]>([
     ["managed", { configMaps: { "honest-paas": { uid: "u" } } }],

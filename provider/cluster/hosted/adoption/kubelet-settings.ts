@@ -1,0 +1,32 @@
+// The settings of a kubeadm cluster's kubelets that the kubelets of new node groups would not have.
+import { isRecord } from "../../../base/json.js";
+
+/** New nodes set these for their own machine, or findings.ts judges them. */
+const ownSettings =
+  /^(apiVersion|kind|cgroupDriver|clusterDomain|containerRuntimeEndpoint|failCgroupV1|failSwapOn|resolvConf|rotateCertificates|serverTLSBootstrap|staticPodPath|authentication\.x509\.clientCAFile)$/;
+
+/** What kubeadm writes by default. */
+const defaults: Readonly<Record<string, unknown>> = {
+  "authentication.anonymous.enabled": false,
+  "authentication.webhook.enabled": true,
+  "authorization.mode": "Webhook",
+  healthzBindAddress: "127.0.0.1",
+  healthzPort: 10248,
+};
+
+/** kubeadm prints every duration and logging option, with zero for those that are not set. */
+const isUnset = (path: string, value: unknown): boolean =>
+  value === null || value === "" || value === "0s" || (path.startsWith("logging.") && String(value) === "0");
+
+function leaves(value: unknown, path: string): readonly (readonly [string, unknown])[] {
+  if (!isRecord(value)) return [[path, value]];
+  return Object.entries(value).flatMap(([name, inner]) => leaves(inner, path ? `${path}.${name}` : name));
+}
+
+/** Names only. `dnsAddress` is that of the cluster's DNS Service. */
+export function changedKubeletSettings(config: Readonly<Record<string, unknown>>, dnsAddress: string | null): readonly string[] {
+  const usual: Readonly<Record<string, unknown>> = { ...defaults, clusterDNS: dnsAddress };
+  return leaves(config, "")
+    .filter(([path, value]) => !ownSettings.test(path) && !isUnset(path, value) && String(usual[path]) !== String(value))
+    .map(([path]) => path);
+}
