@@ -15,7 +15,18 @@ export const hclString = (text: string): string => `"${doubleSigns(text.replace(
  */
 const fragile = /(^\ufeff|\r(?!\n))/;
 
+const linesPerExpression = 2000;
+
+/** Terraform's time to parse a template grows with the square of its lines, unless they are inside quoted strings. */
+function inExpressions(lines: readonly string[]): string {
+  const count = Math.ceil(lines.length / linesPerExpression);
+  const chunk = (n: number): string => lines.slice(n * linesPerExpression, (n + 1) * linesPerExpression).join("");
+  return Array.from({ length: count }, (_, n) => `\${${hclString(chunk(n))}}`).join("");
+}
+
 function escaped(text: string, beforeExpression: boolean): string {
+  const lines = text.length > linesPerExpression ? text.split(/(?<=\n)/) : [];
+  if (lines.length > linesPerExpression) return inExpressions(lines);
   const pieces = text.split(fragile);
   return pieces
     .map((piece, n) => {

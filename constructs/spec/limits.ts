@@ -7,7 +7,7 @@ export const limits = {
   text: 4096,
   longText: 16_384,
   document: 524_288,
-  manifest: 4_194_304,
+  manifest: 8_388_608,
   key: 512,
   elements: 1000,
   lowLevelElements: 10_000,

@@ -256,7 +256,9 @@ it("deletes load balancers and custom resources before their controller", async 
 });
 
 it("stores objects that exceed one Secret, and recreates a StorageClass only if the new one is valid", async () => {
-  const big = [1, 2, 3].map((n) => configMapOf(`big-${n}`, { a: Array.from({ length: 12_000 }, (_, m) => sha256(`${n}/${m}`)).join("") }));
+  const big = [1, 2, 3, 4, 5, 6].map((n) =>
+    configMapOf(`big-${n}`, { a: Array.from({ length: 12_000 }, (_, m) => sha256(`${n}/${m}`)).join("") }),
+  );
   const storage = (more: object) => ({
     apiVersion: "storage.k8s.io/v1",
     kind: "StorageClass",

@@ -37,4 +37,8 @@ describe("literal", () => {
   ])("%s", (text, wanted) => {
     expect(literal(text)).toBe(wanted);
   });
+
+  it("puts a text of many lines into quoted strings, which Terraform parses in linear time", () => {
+    expect(literal(`${"a\n".repeat(2000)}b`)).toBe(`$\{"${"a\\n".repeat(2000)}"}$\{"b"}`);
+  });
 });
