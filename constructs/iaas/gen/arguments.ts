@@ -758,6 +758,7 @@ export interface Arguments {
       readonly version?: In<string>;
       readonly path?: In<string>;
       readonly digest?: In<string>;
+      readonly skip_crds?: In<boolean>;
       readonly username?: In<string>;
       readonly password?: In<string>;
       readonly ca?: In<string>;

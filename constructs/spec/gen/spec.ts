@@ -1653,6 +1653,12 @@ export interface AddonChartProps {
    */
   readonly digest?: string | undefined;
   /**
+   * Whether the chart's crds folders are left out, as with helm install --skip-crds. CRDs that the addon installed earlier stay.
+   * @default - false
+   * Effect of a change: in place.
+   */
+  readonly skipCrds?: boolean | undefined;
+  /**
    * User name for the repository.
    * Effect of a change: in place.
    */
@@ -3552,6 +3558,12 @@ export interface AddonChartInput {
    */
   readonly digest?: string | undefined;
   /**
+   * Whether the chart's crds folders are left out, as with helm install --skip-crds. CRDs that the addon installed earlier stay.
+   * @default - false
+   * Effect of a change: in place.
+   */
+  readonly skip_crds?: boolean | undefined;
+  /**
    * User name for the repository.
    * Effect of a change: in place.
    */
@@ -5450,6 +5462,12 @@ export interface AddonChartSpec {
    * Effect of a change: in place.
    */
   readonly digest: string;
+  /**
+   * Whether the chart's crds folders are left out, as with helm install --skip-crds. CRDs that the addon installed earlier stay.
+   * @default - false
+   * Effect of a change: in place.
+   */
+  readonly skip_crds: boolean;
   /**
    * User name for the repository.
    * Effect of a change: in place.

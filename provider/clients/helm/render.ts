@@ -2,10 +2,11 @@
 import { yamlSafeJson } from "../../base/json-text.js";
 import { InvalidDocument } from "../../base/yaml/error.js";
 import { parseManifest } from "../kube/manifest.js";
-import type { KubeObject } from "../kube/object.js";
+import { isCrd, type KubeObject } from "../kube/object.js";
 import type { Chart } from "./chart.js";
 import { HelmFailed } from "./error.js";
 import type { HelmOptions } from "./program.js";
+import { chartAtRevision } from "./revision.js";
 import { withHelm } from "./run.js";
 import type { Values } from "./values.js";
 
@@ -17,8 +18,10 @@ export interface Release {
   readonly kubeVersion?: string | undefined;
   /** From `servedApis`. @default - the built-in APIs */
   readonly apiVersions?: readonly string[] | undefined;
-  /** Sets `.Release.IsUpgrade`. @default false */
-  readonly upgrade?: boolean | undefined;
+  /** `.Release.Revision`. From 2 on, `.Release.IsUpgrade` is true. @default 1 */
+  readonly revision?: number | undefined;
+  /** Leave out the crds folders. @default false */
+  readonly skipCrds?: boolean | undefined;
   /** The text of a kubeconfig, with which `lookup` works. The cluster must then serve every kind in the chart. */
   readonly kubeconfig?: string | undefined;
 }
@@ -37,6 +40,8 @@ export interface Rendered {
   readonly objects: readonly KubeObject[];
   /** By weight, then name. Test and rollback hooks are dropped. */
   readonly hooks: readonly Hook[];
+  /** The names of the CRDs that come from crds folders, not from templates. @default - none */
+  readonly crdFolder?: readonly string[] | undefined;
 }
 
 const wordsOf = (object: KubeObject, annotation: string): readonly string[] =>
@@ -73,18 +78,31 @@ export function separateHooks(all: readonly KubeObject[]): Rendered {
  * @throws HelmFailed
  */
 export function renderChart(chart: Chart, release: Release, options: HelmOptions): Promise<Rendered> {
-  const { kubeVersion, apiVersions = [], kubeconfig } = release;
+  const { kubeVersion, apiVersions = [], kubeconfig, revision = 1 } = release;
   const what = `Could not render ${chart.title}`;
   const offline = [...(kubeVersion ? [`--kube-version=${kubeVersion}`] : []), ...apiVersions.map((api) => `--api-versions=${api}`)];
   // Helm's checks for an install do not apply: no release is written.
   const online = ["--dry-run=server", "--take-ownership", "--disable-openapi-validation"];
-  const flags = [`--namespace=${release.namespace}`, "--include-crds", "--values=-", ...(release.upgrade ? ["--is-upgrade"] : [])];
+  const flags = [
+    `--namespace=${release.namespace}`,
+    release.skipCrds ? "--skip-crds" : "--include-crds",
+    "--values=-",
+    ...(revision > 1 ? ["--is-upgrade"] : []),
+  ];
   return withHelm(options, async (helm) => {
     if (kubeconfig) await helm.write("kubeconfig", kubeconfig);
-    const args = ["template", ...flags, ...(kubeconfig ? online : offline), "--", release.name, chart.path];
+    const path = await chartAtRevision(chart.path, revision, helm.folder).catch((cause: Error) => {
+      throw new HelmFailed("chart-render", `${what}: ${cause.message}`);
+    });
+    const args = ["template", ...flags, ...(kubeconfig ? online : offline), "--", release.name, path];
     const { out } = await helm.run(args, { code: "chart-render", what }, yamlSafeJson(JSON.stringify(release.values)));
     try {
-      return separateHooks(parseManifest(out));
+      // Helm prints the crds folders first.
+      const templates = /^---\n# Source: [^/\n]+\/(charts\/[^/\n]+\/)*templates\//m.exec(out)?.index ?? out.length;
+      const first = parseManifest(out.slice(0, templates));
+      // empty lines keep the line numbers of errors
+      const rest = parseManifest(out.slice(0, templates).replace(/[^\n]+/g, "") + out.slice(templates));
+      return { ...separateHooks([...first, ...rest]), crdFolder: first.filter(isCrd).map(({ metadata }) => metadata.name) };
     } catch (cause) {
       throw cause instanceof InvalidDocument ? new HelmFailed("chart-render", `${what}: in Helm's output, ${cause.message}`) : cause;
     }

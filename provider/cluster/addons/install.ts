@@ -9,14 +9,16 @@ import { readInventory, writeInventory } from "../../clients/kube/inventory.js";
 import { describeKey, identityOf, isCrd, type KubeObject, keyOf, type ObjectKey } from "../../clients/kube/object.js";
 import { type Outcome, ok, withContext } from "../../clients/kube/outcome.js";
 import { done, notYet } from "../../clients/kube/poll.js";
+import { releaseInstallers } from "./adopt.js";
 import { hasHealth, healthIssue, podTrouble } from "./health.js";
 import { runHooks } from "./hooks.js";
 import { storedName } from "./names.js";
 import { AddonFailed, type AddonOperation, attempt, waitFor } from "./operation.js";
+import { borrowedCrds, otherOwners } from "./owners.js";
 import { checkConflicts, checkOwners, ofUnknownKind, unknownKinds } from "./preflight.js";
 import { imagesOf, withoutRepeats } from "./prepare.js";
 import { type Pruned, pruneObjects } from "./prune.js";
-import { type AddonRecord, deleteRenderings, readRecord, readRendering, writeRecord, writeRendering } from "./record.js";
+import { type AddonRecord, deleteRenderings, nextRevision, readRecord, readRendering, writeRecord, writeRendering } from "./record.js";
 import { ownedFields } from "./survey.js";
 
 export interface Rendering extends Rendered {
@@ -26,7 +28,7 @@ export interface Rendering extends Rendered {
 
 export interface Install extends Pick<AddonRecord, "digest" | "namespace" | "source" | "version" | "chartDigest"> {
   /** Called only if the cluster has no rendering with this digest. */
-  readonly render: (upgrade: boolean) => Promise<Rendering>;
+  readonly render: (revision: number) => Promise<Rendering>;
   /** Refuse to change an addon that is already installed with other inputs. */
   readonly isNew: boolean;
   readonly conflicts: Conflicts;
@@ -36,7 +38,7 @@ export interface Install extends Pick<AddonRecord, "digest" | "namespace" | "sou
   /** Workers may still join. Otherwise a pod that needs one ends the wait. */
   readonly expectsWorkers: boolean;
   /** Runs work while no other addon of the cluster does, so that two cannot claim one object. */
-  readonly exclusively: (work: () => Promise<void>) => Promise<void>;
+  readonly exclusively: <T>(work: () => Promise<T>) => Promise<T>;
   /** Called with each record that was written. Until the first call, the addon has changed nothing. */
   readonly onRecord: (record: AddonRecord) => void;
 }
@@ -54,22 +56,32 @@ async function placed(operation: AddonOperation, rendered: Rendered, namespace: 
   const all = await attempt(operation, () => placeObjects(operation.client, allOf(rendered), namespace, { signal: operation.signal }));
   const count = rendered.objects.length;
   const hooks = rendered.hooks.map((hook, n) => ({ ...hook, object: all[count + n] ?? hook.object }));
-  return { objects: withoutRepeats(all.slice(0, count)), hooks };
+  return { objects: withoutRepeats(all.slice(0, count)), hooks, crdFolder: rendered.crdFolder };
 }
 
-/** Adds the objects to the inventory. Those of unknown kinds have no certain key yet. */
-async function claim(operation: AddonOperation, install: Install, rendered: Rendered, hooksRemain: boolean): Promise<void> {
+/** Adds the objects to the inventory, and returns them without the CRDs of other addons. Those of unknown kinds have no certain key yet. */
+async function claim(operation: AddonOperation, install: Install, given: Rendered, hooksRemain: boolean): Promise<Rendered> {
   const { client, signal, name } = operation;
-  const unknown = await ofUnknownKind(operation, allOf(rendered));
+  const unknown = await ofUnknownKind(operation, allOf(given));
   if (!hooksRemain && unknown.length > 0) throw unknownKinds(unknown);
-  await install.exclusively(async () => {
-    await checkOwners(operation, allOf(rendered));
-    if (install.conflicts === "fail") await checkConflicts(operation, rendered);
+  const [rendered, borrowed] = await install.exclusively(async () => {
+    const owners = await attempt(operation, () => otherOwners(client, name, { signal }));
+    const crds = borrowedCrds(given, owners);
+    const own = { ...given, objects: given.objects.filter((object) => !crds.includes(object)) };
+    checkOwners(owners, allOf(own));
+    if (install.conflicts === "fail") await checkConflicts(operation, own);
     const before = await attempt(operation, () => readInventory(client, storedName(name), { signal }));
-    const keys = rendered.objects.filter((object) => !unknown.includes(object)).map(keyOf);
+    const keys = own.objects.filter((object) => !unknown.includes(object)).map(keyOf);
     await attempt(operation, () => writeInventory(client, storedName(name), [...before, ...keys], { signal }));
+    return [own, crds] as const;
   });
+  if (borrowed.length > 0) operation.log(`addon ${name}: leaving ${borrowed.length} CRDs to the addon that installed them`);
+  // Their addon may be part of the same apply, and may serve other versions.
+  await attempt(operation, () => awaitEstablished(client, borrowed.map(withoutVersions), operation));
+  return rendered;
 }
+
+const withoutVersions = ({ apiVersion, kind, metadata }: KubeObject): KubeObject => ({ apiVersion, kind, metadata });
 
 /** Namespaces and CRDs, which hooks and `lookup` need. The addon's namespace is created if it is missing, and never deleted. */
 async function applyFoundation(operation: AddonOperation, install: Install, rendered: Rendered, withCrds: boolean): Promise<void> {
@@ -148,6 +160,7 @@ export async function installAddon(operation: AddonOperation, install: Install):
   const stored = before?.digest === digest ? await attempt(operation, () => readRendering(client, before, call)) : undefined;
   const installed = before?.installed ?? false;
   const verb = installed ? "upgrade" : "install";
+  const revision = stored ? (before?.revision ?? 1) : nextRevision(before);
   const phase = before?.digest === digest ? before.phase : "pending";
   const hooksRemain = ({ hooks }: Rendered): boolean => phase === "pending" && hooks.some(({ events }) => events.includes(`pre-${verb}`));
 
@@ -160,22 +173,21 @@ export async function installAddon(operation: AddonOperation, install: Install):
   };
   /** A provisional rendering gets no digest, so that it is never resumed. */
   const begin = async (given: Rendering, more: boolean): Promise<readonly [Rendered, AddonRecord]> => {
-    const rendered = await placed(operation, given, namespace);
-    await claim(operation, install, rendered, more);
+    const rendered = await claim(operation, install, await placed(operation, given, namespace), more);
     const rendering = await attempt(operation, () => writeRendering(client, name, rendered, call));
     const hooks = distinct([...((written ?? before)?.hooks ?? []), ...rendered.hooks.map(({ object }) => keyOf(object))]);
     const contents = { rendering, objects: rendered.objects.map(keyOf), hooks, images: imagesOf(rendered) };
-    const inputs = { name, digest: given.provisional ? "" : digest, namespace, source, version, chartDigest };
+    const inputs = { name, digest: given.provisional ? "" : digest, namespace, source, version, chartDigest, revision };
     return [rendered, await save({ ...inputs, phase, installed, failed: false, ...contents })];
   };
 
   try {
-    const first: Rendering = stored ?? (await install.render(installed));
+    const first: Rendering = stored ?? (await install.render(revision));
     let [rendered, record] = await begin(first, hooksRemain(first));
     await applyFoundation(operation, install, rendered, first.provisional === true || hooksRemain(rendered));
     if (first.provisional) {
-      const { objects, hooks } = await install.render(installed);
-      [rendered, record] = await begin({ objects, hooks }, hooksRemain({ objects, hooks }));
+      const second = await install.render(revision);
+      [rendered, record] = await begin({ ...second, provisional: false }, hooksRemain(second));
     }
     if (hooksRemain(rendered)) {
       await runHooks(operation, rendered.hooks, { event: `pre-${verb}`, rendering: record.rendering.id, expectsWorkers });
@@ -186,7 +198,14 @@ export async function installAddon(operation: AddonOperation, install: Install):
       [rendered, record] = await begin(rendered, false);
     }
     if (phase === "pending") record = await save({ ...record, phase: "applying" });
+    // An earlier release of honest-paas left the ownership of adopted objects shared.
+    if (installed && install.conflicts === "overwrite") await releaseInstallers(operation, record.objects);
     const { pruned, applied } = await applyObjects(operation, install, rendered.objects);
+    const owned = new Set(before?.phase === "complete" ? before.objects.map(identityOf) : []);
+    await releaseInstallers(
+      operation,
+      record.objects.filter((key) => !owned.has(identityOf(key))),
+    );
     record = await save({ ...record, objects: applied });
     const needsWorker = install.wait && (await awaitHealthy(operation, applied, expectsWorkers));
     if (install.wait && !needsWorker && install.awaitReady) await attempt(operation, install.awaitReady);

@@ -2,29 +2,18 @@
 import type { Rendered } from "../../clients/helm/render.js";
 import { applyObject, fieldConflicts } from "../../clients/kube/apply-object.js";
 import { servedKey } from "../../clients/kube/discovery.js";
-import { inventoryLabel, keysIn } from "../../clients/kube/inventory.js";
 import { specAs } from "../../clients/kube/kinds.js";
-import { configMap, describeKey, groupOf, identityOf, isCrd, type KubeObject, keyOf, systemNamespace } from "../../clients/kube/object.js";
-import { coreInventory } from "../components/build.js";
+import { describeKey, groupOf, identityOf, isCrd, type KubeObject, keyOf } from "../../clients/kube/object.js";
 import { belongsTo, runAnnotation, storedName } from "./names.js";
 import { AddonFailed, type AddonOperation, attempt, conflictAdvice } from "./operation.js";
+import type { Owners } from "./owners.js";
 import { liveObject } from "./prune.js";
 
 const listed = (lines: readonly string[]): string =>
   `${lines.slice(0, 10).join("; ")}${lines.length > 10 ? `; ${lines.length - 10} more` : ""}`;
 
 /** @throws AddonFailed if another addon, or honest-paas itself, manages one of the objects */
-export async function checkOwners(operation: AddonOperation, objects: readonly KubeObject[]): Promise<void> {
-  const { client, signal, name } = operation;
-  const selection = { signal, namespace: systemNamespace, labelSelector: inventoryLabel };
-  const labelled = await attempt(operation, () => client.list("v1", "ConfigMap", selection));
-  const core = await attempt(operation, () => client.get(configMap(coreInventory), { signal }));
-  const owners = new Map<string, string>();
-  for (const inventory of [...labelled, ...(core ? [core] : [])].filter(({ metadata }) => metadata.name !== storedName(name))) {
-    const { name: stored } = inventory.metadata;
-    const owner = stored.startsWith(storedName("")) ? `addon ${stored.slice(storedName("").length)}` : "the cluster's system components";
-    for (const key of keysIn(inventory)) owners.set(identityOf(key), owner);
-  }
+export function checkOwners(owners: Owners, objects: readonly KubeObject[]): void {
   const taken = objects.map(keyOf).filter((key) => owners.has(identityOf(key)));
   if (taken.length === 0) return;
   const lines = taken.map((key) => `${describeKey(key)} belongs to ${owners.get(identityOf(key))}`);

@@ -22,6 +22,8 @@ export interface AddonRecord {
   readonly phase: "pending" | "applying" | "complete";
   /** Whether an install was ever complete. The next change is then an upgrade. */
   readonly installed: boolean;
+  /** A chart's `.Release.Revision`. Missing in records of format 2, whose charts were all rendered with 1. */
+  readonly revision?: number;
   /** Whether the last operation ended with an error, as opposed to still running or being killed. */
   readonly failed: boolean;
   readonly namespace: string;
@@ -35,6 +37,9 @@ export interface AddonRecord {
   readonly hooks: readonly ObjectKey[];
   readonly images: readonly string[];
 }
+
+/** The revision of the next rendering. */
+export const nextRevision = (record: AddonRecord | undefined): number => (record?.installed ? (record.revision ?? 1) + 1 : 1);
 
 const recordLabel = `${prefix}addon-record`;
 const renderingLabel = `${prefix}addon-rendering`;

@@ -32,7 +32,7 @@ export type Source =
   | { readonly kind: "chart"; readonly chart: Chart }
   | { readonly kind: "built-in"; readonly name: string; readonly version: string };
 
-export interface RenderInput extends Pick<Release, "name" | "namespace" | "kubeVersion" | "upgrade"> {
+export interface RenderInput extends Pick<Release, "name" | "namespace" | "kubeVersion" | "revision" | "skipCrds"> {
   readonly source: Source;
   readonly values: Values;
   readonly role: string | null;

@@ -73,7 +73,7 @@ function installOf(planned: Addon, desired: Desired, operation: AddonOperation, 
     awaitReady: ready ?? undefined,
     source: catalogue ? "catalogue" : source.kind === "chart" ? "chart" : "manifest",
     version: catalogue?.version ?? (source.kind === "chart" ? (source.chart.version ?? null) : null),
-    render: (upgrade: boolean) => render(desired, chartDigest, { client, access }, upgrade),
+    render: (revision: number) => render(desired, chartDigest, { client, access }, revision),
     // Node groups are created at the same time as an addon that refers to their cluster.
     expectsWorkers: planned.cluster !== null,
   } satisfies Partial<Install>;

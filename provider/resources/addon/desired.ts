@@ -37,6 +37,7 @@ export interface Desired {
   readonly values: string;
   readonly sensitiveValues: string;
   readonly role: string | null;
+  readonly skipCrds: boolean;
   readonly helm: HelmOptions;
 }
 
@@ -74,6 +75,7 @@ export function desiredOf(value: Addon, { version, mirror }: Target, context: Co
     name: decodeAddon(value).addon_name,
     kubernetes: version ?? "",
     role: known(value.service_account_role_arn),
+    skipCrds: decodeAddon(value).chart?.skip_crds === true,
     values: known(value.configuration_values) ?? "",
     sensitiveValues: known(value.sensitive_values) ?? "",
     helm: { signal, env, log: (line: string) => log("info", line), mirror: mirror.binaries ?? undefined, mirrorCa: mirror.ca ?? undefined },
@@ -111,11 +113,22 @@ export async function chartDigest({ source, helm }: Desired, value: Addon, prior
 
 /** Part of the state and of the record in the cluster: a change of this function would upgrade every addon. */
 export function inputDigest(desired: Desired, chart: string | null): string {
-  const { name, namespace, kubernetes, catalogue, source, values, sensitiveValues, role } = desired;
+  const { name, namespace, kubernetes, catalogue, source, values, sensitiveValues, role, skipCrds } = desired;
   // Left out when empty, so that the other addons keep their digests.
   const defaults = catalogue && Object.keys(catalogue.values).length > 0 ? [catalogue.values] : [];
   return createHash("sha256")
-    .update(JSON.stringify([name, namespace, contentOf(source, chart, kubernetes), values, sensitiveValues, role, ...defaults]))
+    .update(
+      JSON.stringify([
+        name,
+        namespace,
+        contentOf(source, chart, kubernetes),
+        values,
+        sensitiveValues,
+        role,
+        ...defaults,
+        ...(skipCrds ? ["skip-crds"] : []),
+      ]),
+    )
     .digest("hex");
 }
 

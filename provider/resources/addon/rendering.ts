@@ -6,8 +6,9 @@ import { placeObjects } from "../../clients/kube/discovery.js";
 import { describeChanges } from "../../cluster/addons/changes.js";
 import type { Rendering } from "../../cluster/addons/install.js";
 import { AddonFailed } from "../../cluster/addons/operation.js";
+import { borrowedCrds, otherOwners } from "../../cluster/addons/owners.js";
 import { withoutRepeats } from "../../cluster/addons/prepare.js";
-import { type AddonRecord, readRendering } from "../../cluster/addons/record.js";
+import { type AddonRecord, nextRevision, readRendering } from "../../cluster/addons/record.js";
 import { type RenderInput, renderAddon } from "../../cluster/addons/render.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import { chartOf, type Desired } from "./desired.js";
@@ -28,12 +29,12 @@ export async function render(
   desired: Desired,
   digest: string | null,
   cluster: RenderInput["cluster"],
-  upgrade: boolean,
+  revision: number,
 ): Promise<Rendering> {
-  const { name, namespace, role, kubernetes, helm, source: given } = desired;
+  const { name, namespace, role, kubernetes, helm, skipCrds, source: given } = desired;
   const values = valuesOf(desired);
   const source = given.kind === "chart" ? ({ kind: "chart", chart: await chartOf(given.chart, digest, helm) } as const) : given;
-  return renderAddon({ name, namespace, role, kubeVersion: kubernetes, source, values, cluster, upgrade }, helm);
+  return renderAddon({ name, namespace, role, kubeVersion: kubernetes, source, values, cluster, revision, skipCrds }, helm);
 }
 
 const mostLines = 40;
@@ -50,12 +51,15 @@ export async function preview(
 ): Promise<readonly Diagnostic[]> {
   const call = { signal: desired.helm.signal };
   const upgrade = record?.installed ?? false;
-  const { objects, hooks } = await render(desired, digest, cluster, upgrade);
+  const rendered = await render(desired, digest, cluster, nextRevision(record));
+  const owners = cluster && (await otherOwners(cluster.client, desired.name, call));
+  const borrowed = owners?.ok ? borrowedCrds(rendered, owners.value) : [];
+  const objects = rendered.objects.filter((object) => !borrowed.includes(object));
   const placed = cluster && (await placeObjects(cluster.client, objects, desired.namespace, call));
   const after = withoutRepeats(placed?.ok ? placed.value : objects);
   const before = cluster && record && placed?.ok ? await readRendering(cluster.client, record, call) : undefined;
   if (!before?.ok || !before.value) return [];
-  const running = hooks.filter(({ events }) => events.some((event) => event.endsWith(upgrade ? "upgrade" : "install")));
+  const running = rendered.hooks.filter(({ events }) => events.some((event) => event.endsWith(upgrade ? "upgrade" : "install")));
   const lines = [
     ...describeChanges(before.value.objects, after),
     ...running.map(({ object }) => `run hook ${object.kind} ${object.metadata.name}`),

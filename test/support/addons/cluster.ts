@@ -58,7 +58,12 @@ export const deploymentOf = (name: string, spec: object = {}) => ({
   },
 });
 
-const versions: Readonly<Record<string, string>> = { Deployment: "apps/v1", Job: "batch/v1", Gadget: "example.org/v1" };
+const versions: Readonly<Record<string, string>> = {
+  Deployment: "apps/v1",
+  StatefulSet: "apps/v1",
+  Job: "batch/v1",
+  Gadget: "example.org/v1",
+};
 
 /** `path`: "NAMESPACE/NAME". */
 export function keyAt(kind: string, path: string) {

@@ -17,6 +17,6 @@ export const addonSamples = (ca: string) => ({
   ...of(manifest, { manifest: "b" }),
   ...of(source, { "source.url": "https://example.com/b.yaml", "source.sha256": "b".repeat(64) }),
   ...of(chart, { "chart.repository": "oci://registry.example.com", "chart.name": "b", "chart.version": "1.0.1", "chart.digest": digest }),
-  ...of(chart, { "chart.username": "me", "chart.password": "secret", "chart.ca": ca }),
+  ...of(chart, { "chart.username": "me", "chart.password": "secret", "chart.ca": ca, "chart.skip_crds": true }),
   ...of({ "addons.*": { chart: { path: "a" } } }, { "chart.path": "b" }),
 });

@@ -64,7 +64,7 @@ const rules: readonly Rule[] = [
   {
     folder: "provider/clients/helm",
     ours: ["constructs/spec/limits.ts", "provider/clients/kube/", "provider/clients/mirror/", "provider/terraform/runner/find.ts"],
-    packages: [],
+    packages: ["tar-stream"],
     why: "pulls and renders charts; knows no cluster",
   },
   {
