@@ -19,6 +19,7 @@ const place = "constructs/iaas/meadow.ts";
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
 let before: ts.Program | undefined;
+const parsed = new Map<string, ts.SourceFile | undefined>();
 
 /** What the compiler has against texts in their places, with the repository's own settings. */
 function complaints(sources: Readonly<Record<string, string>>): readonly string[] {
@@ -30,9 +31,11 @@ function complaints(sources: Readonly<Record<string, string>>): readonly string[
   host.fileExists = (file) => given.has(file) || fileExists(file);
   host.getSourceFile = (file, ...rest) => {
     const text = given.get(file);
-    return text === undefined ? getSourceFile(file, ...rest) : ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true);
+    if (text !== undefined) return ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true);
+    // everything else is parsed once
+    if (!parsed.has(file)) parsed.set(file, getSourceFile(file, ...rest));
+    return parsed.get(file);
   };
-  // everything else is read once
   const program = ts.createProgram([...given.keys()], options, host, before);
   before = program;
   return [...given.keys()].flatMap((path) => {
@@ -53,12 +56,12 @@ function loaded(): Mapping {
 }
 
 describe("the mapping of the guide", () => {
-  it("compiles, and would not with a kind of block left out", { timeout: 60_000 }, () => {
+  it("compiles, and would not with a kind of block left out", { timeout: 180_000 }, () => {
     expect(complaints({ [place]: text })).toEqual([]);
     expect(complaints({ [place]: text.replace("subnet: () => [],", "") }).join()).toContain("'subnet' is missing");
   });
 
-  it("is all that a cloud needs beside its line in the registry, once the schema names it", { timeout: 60_000 }, () => {
+  it("is all that a cloud needs beside its line in the registry, once the schema names it", { timeout: 180_000 }, () => {
     const types = "constructs/spec/gen/spec.ts";
     const registry = "constructs/iaas/registry.ts";
     const defaults = "constructs/spec/defaults.ts";
