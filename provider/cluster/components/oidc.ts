@@ -17,6 +17,17 @@ const name = "honest-paas-oidc";
 /** An API server waits a minute for an issuer before it gives a file up. */
 const loadLimitMs = 100_000;
 
+/** `requiredValue` matches only strings, but "true" is how Terraform passes a boolean, as the standard claim email_verified needs. */
+function claimRule(claim: string, requiredValue: string): object {
+  if (requiredValue !== "true" && requiredValue !== "false") return { claim, requiredValue };
+  const key = JSON.stringify(claim);
+  return {
+    // A missing claim is an error, which refuses the token.
+    expression: `claims[${key}] == ${requiredValue} || claims[${key}] == "${requiredValue}"`,
+    message: `the claim ${key} must be ${requiredValue}`,
+  };
+}
+
 /** An item of `jwt` in an AuthenticationConfiguration. */
 const authenticator = (issuer: Issuer): object => ({
   issuer: {
@@ -31,7 +42,7 @@ const authenticator = (issuer: Issuer): object => ({
   },
   claimValidationRules: Object.entries(issuer.required_claims ?? {})
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([claim, requiredValue]) => ({ claim, requiredValue })),
+    .map(([claim, requiredValue]) => claimRule(claim, requiredValue)),
 });
 
 export function oidcObjects(wanted: readonly Issuer[]): readonly KubeObject[] {

@@ -65,6 +65,14 @@ it("asks the token webhook, and answers /readyz without credentials", async () =
   expect(await statusAs(server.access, "", "/readyz")).toBe(200);
 });
 
+it("takes a required claim of true as a boolean or as a string", async () => {
+  const strict = entry("partner", partner, { required_claims: { "is verified": "true" } });
+  expect(await server.step(strict)).toEqual({ issuers: ["partner"], problems: [] });
+  const users = [];
+  for (const login of ["verified-boolean", "verified-text", "unverified", "without"]) users.push(await userOf(partner, login));
+  expect(users).toEqual([["partner:verified-boolean"], ["partner:verified-text"], 401, 401]);
+});
+
 it("loads two issuers, with their prefixes and required claims", async () => {
   const strict = entry("partner", partner, { username_prefix: "p#", required_claims: { sub: "bob" } });
   expect(await server.step(entry("corp", corp), strict)).toEqual({ issuers: ["corp", "partner"], problems: [] });

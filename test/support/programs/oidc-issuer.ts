@@ -31,6 +31,9 @@ export interface Issuer {
   stop(): Promise<void>;
 }
 
+/** The claim "is verified", by login. Other logins lack it. */
+const verified: Readonly<Record<string, unknown>> = { "verified-boolean": true, "verified-text": "true", unverified: false };
+
 export async function selfSigned(address: string): Promise<{ readonly cert: string; readonly key: string }> {
   const key = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout -";
   const { stdout } = await run("openssl", `req -x509 ${key} -days 2 -subj /CN=test -addext subjectAltName=IP:${address}`.split(" "));
@@ -64,11 +67,11 @@ export async function startIssuer(
     ],
     jwks: { keys: [privateKey as object] },
     cookies: { keys: [randomBytes(16).toString("hex")] },
-    claims: { openid: ["sub"], groups: ["groups"] },
+    claims: { openid: ["sub", "is verified"], groups: ["groups"] },
     conformIdTokenClaims: conforming,
     features: { deviceFlow: { enabled: true } },
     ttl: { IdToken: tokenSeconds, AccessToken: 60, DeviceCode: 600, Grant: 3600, Interaction: 600, RefreshToken: 3600, Session: 3600 },
-    findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, groups: groups[sub] ?? [] }) }),
+    findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, groups: groups[sub] ?? [], "is verified": verified[sub] }) }),
   });
   const server = createServer(tls, provider.callback());
   const issuer: Issuer = {
