@@ -25,7 +25,9 @@ async function expectEmptyPlan(): Promise<void> {
 
 async function kubectl(...args: string[]): Promise<string> {
   const done = await project.kubectl(args);
-  expect(done.code, `kubectl ${args.join(" ")}: ${done.stderr}`).toBe(0);
+  // The load balancer ends the connections to an API server that fails its health checks, and only its log says so.
+  const balancer = done.code === 0 ? "" : (await run("docker", ["logs", "--timestamps", "--tail=10", `${name}-api`])).stderr;
+  expect(done.code, `kubectl ${args.join(" ")}: ${done.stderr}${balancer}`).toBe(0);
   return done.stdout;
 }
 

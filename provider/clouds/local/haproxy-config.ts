@@ -31,6 +31,8 @@ ${sorted(backends)
 export function renderHaproxy(listener: Listener): string {
   const servers = sorted(listener.backends).map(([name, address]) => `  server ${name} ${address} check check-ssl verify none`);
   const { port, listeners, otherNetworkIds } = listener;
+  // With no other backend to fail over to, ending the connections of one that stalls for seconds would only fail their requests.
+  const fall = servers.length === 1 ? 10 : 2;
   return `# honest: ${JSON.stringify({ port, backends: Object.fromEntries(sorted(listener.backends)), listeners, otherNetworkIds })}
 global
   log stdout format raw local0 notice
@@ -63,7 +65,7 @@ backend api
   load-server-state-from-file global
   option httpchk GET /readyz
   http-check expect status 200
-  default-server inter 1s fall 2 rise 1 downinter 250ms on-marked-down shutdown-sessions
+  default-server inter 1s fall ${fall} rise 1 downinter 250ms on-marked-down shutdown-sessions
 ${servers.join("\n")}
 ${Object.entries(listeners ?? {})
   .map(tcpSection)

@@ -20,3 +20,7 @@ it("checks /readyz over TLS every second", () => {
 it("returns null for a foreign configuration", () => {
   expect(parseHaproxy("global\n")).toBeNull();
 });
+
+it("waits longer for the only backend", () => {
+  expect(renderHaproxy({ port: 6443, backends: { "cp-a": "10.0.0.11:6443" } })).toContain("inter 1s fall 10 ");
+});
