@@ -5,12 +5,14 @@ import { UserError } from "./user-error.js";
 /** In MiB. A state or bundle is parsed from one string, and Node's strings end just below 512 MiB. */
 export const fileLimits = {
   certificates: 1,
+  credentials: 1,
   passphrase: 1,
   version: 1,
   fleet: 4,
   service: 16,
   kubeconfig: 16,
   manifest: 16,
+  configuration: 64,
   state: 500,
 } as const;
 

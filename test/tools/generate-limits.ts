@@ -1,9 +1,11 @@
 // Writes docs/reference/limits.md from the constants that enforce the limits. With --check nothing is written; the exit code says
 // whether the file is up to date.
+
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { formatCount, limits } from "../../constructs/spec/limits.js";
 import { clusterSchema, follow, type SchemaNode } from "../../constructs/spec/schema.js";
+import { responseLimits } from "../../provider/base/net/body.js";
 import { fileLimits } from "../../provider/base/read-input.js";
 import { yamlLimits } from "../../provider/base/yaml/syntax.js";
 
@@ -39,7 +41,12 @@ const rows: readonly Row[] = [
   ["All strings of a spec", limits.allText, "characters"],
   ["All values of a spec", limits.values, "values"],
   ["Nesting, in a spec; an object must not contain itself", limits.depth, "levels"],
-  ["The file of `--ca`", fileLimits.certificates, "MiB"],
+  [
+    "A file of certificates or a key: `--ca`, `--tls-cert`, `--tls-key`, `--pki-folder`, `DOCKER_CERT_PATH`, `OS_CACERT`, a kubeconfig's",
+    fileLimits.certificates,
+    "MiB",
+  ],
+  ["The key file of `serve`, and PostgreSQL's service file", fileLimits.credentials, "MiB"],
   ["A passphrase file", fileLimits.passphrase, "MiB"],
   ["A kubeconfig file, for `kubeconfig --merge` and `capi`", fileLimits.kubeconfig, "MiB"],
   ["The manifest at an addon's `source.url`", fileLimits.manifest, "MiB"],
@@ -49,6 +56,18 @@ const rows: readonly Row[] = [
   ["One [YAML](yaml.md) document", yamlLimits.tokens, "YAML tokens"],
   ["Nesting, in a YAML or JSON document", yamlLimits.depth, "levels"],
   ["A state, stack or bundle file, for `handover`", fileLimits.state, "MiB"],
+  [
+    "A Terraform file that is searched for [unknown attributes](../validation.md#unknown-attributes-in-hcl); a larger one is skipped",
+    fileLimits.configuration,
+    "MiB",
+  ],
+  ["A response of an OIDC issuer at sign-in, or of the service to `login`", responseLimits.identity, "MiB"],
+  [
+    "An index, checksum, image manifest or S3 document; a response to `capi` or to `doctor`'s check of an issuer",
+    responseLimits.document,
+    "MiB",
+  ],
+  ["A response of a cloud's API", responseLimits.cloud, "MiB"],
 ];
 
 const text = `<!-- Written by test/tools/generate-limits.ts from constructs/spec/limits.ts; edit those. -->
@@ -64,6 +83,9 @@ ${rows.map(([what, most, unit]) => `| ${what} | ${formatCount(most)} | ${unit} |
 The size of a YAML text includes what its aliases stand for. Many fields have a stricter format; see the [constructs reference](constructs.md). Each \`honest_node_group\` is checked by itself, so in HCL the
 sums over a cluster are not enforced. The [cloud](../clouds/index.md) also limits a machine's compressed user-data, which the plan checks.
 \`addNodeGroup\` builds each group as it is added, so it refuses a sum only after the work for the groups that fit.
+
+Binaries, image layers and snapshots are streamed to disk and checked by their digests, so only the disk limits them. Helm limits a chart to 100 MiB
+unpacked, and the service limits a request's body to 256 KiB.
 
 ## Errors
 

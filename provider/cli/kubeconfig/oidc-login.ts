@@ -1,8 +1,10 @@
 // Gets an ID token from an OpenID Connect issuer: by a refresh token, in the browser with PKCE, or by a device code.
+
 import { once } from "node:events";
 import { createServer } from "node:http";
 import * as oidc from "openid-client";
 import { fetch, type RequestInit } from "undici";
+import { responseLimits } from "../../base/net/body.js";
 import { createDispatcher } from "../../base/net/dispatcher.js";
 import { UserError } from "../../base/user-error.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
@@ -137,7 +139,7 @@ export const signIn = (login: Login, refreshToken: string | undefined, person: P
   withTimeLimit(patienceMs, person.signal, (limit) => signInUntil(limit, login, refreshToken, person));
 
 async function signInUntil(limit: AbortSignal, login: Login, refreshToken: string | undefined, person: Person): Promise<Tokens> {
-  const dispatcher = createDispatcher({ ca: login.ca });
+  const dispatcher = createDispatcher({ ca: login.ca }, { maxResponseSize: responseLimits.identity * 2 ** 20 });
   const waiting = { ...person, signal: limit };
   let scope = "";
   try {

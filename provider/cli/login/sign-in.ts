@@ -1,9 +1,11 @@
 // Signs in through the service: the browser brings a code back to loopback, and the code and a PKCE verifier give a key.
+
 import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { fetch } from "undici";
+import { responseLimits } from "../../base/net/body.js";
 import { createDispatcher } from "../../base/net/dispatcher.js";
 import { UserError } from "../../base/user-error.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
@@ -24,7 +26,7 @@ const patienceMs = 5 * 60_000;
 const printable = (text: unknown): string => String(text).replace(/\p{C}/gu, " ");
 
 async function fetchJson<Answer>(url: string, signal: AbortSignal, form?: Readonly<Record<string, string>>): Promise<Answer> {
-  const dispatcher = createDispatcher();
+  const dispatcher = createDispatcher({}, { maxResponseSize: responseLimits.identity * 2 ** 20 });
   const { origin } = new URL(url);
   try {
     const post = form ? { method: "POST", body: new URLSearchParams(form) } : {};

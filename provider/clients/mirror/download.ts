@@ -1,9 +1,11 @@
 // Downloads one file. Resumes after an interruption, in this run or the next, and accepts the file only if its sha256 matches.
+
 import { createWriteStream } from "node:fs";
 import { mkdir, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { limited, ResponseTooLarge } from "../../base/net/body.js";
 import { sha256Of, sizeOf } from "./cache.js";
 import { ChecksumMismatch, type Fetcher, UpstreamFailed } from "./fetcher.js";
 
@@ -14,6 +16,8 @@ export interface Download {
   readonly url: string;
   readonly target: string;
   readonly sha256: string;
+  /** In MiB. @default - no limit */
+  readonly limit?: number;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -40,10 +44,16 @@ async function fetchRest(fetcher: Fetcher, download: Download, part: string): Pr
     return "unusable";
   }
   try {
-    await pipeline(Readable.fromWeb(response.body), createWriteStream(part, { flags: response.status === 206 ? "a" : "w" }));
+    const appends = response.status === 206;
+    const chunks = limited(Readable.fromWeb(response.body), download.limit ?? Number.POSITIVE_INFINITY, appends ? have : 0);
+    await pipeline(chunks, createWriteStream(part, { flags: appends ? "a" : "w" }));
     return "complete";
   } catch (cause) {
     fetcher.signal.throwIfAborted();
+    if (cause instanceof ResponseTooLarge) {
+      await rm(part, { force: true });
+      throw new UpstreamFailed(`${url}: ${cause.message}`);
+    }
     // A local disk error must not be retried or blamed on upstream.
     if ((cause as NodeJS.ErrnoException).syscall === "write" || (cause as NodeJS.ErrnoException).code === "ENOSPC") throw cause;
     if ((cause as NodeJS.ErrnoException).syscall === "open") throw cause;

@@ -1,7 +1,9 @@
 // The HTTP client for downloads: proxy variables, idle timeouts instead of a total timeout, and retries.
+
 import { rootCertificates } from "node:tls";
 import { fetch, type Response } from "undici";
 import { type Clock, systemClock } from "../../base/clock.js";
+import { bodyText } from "../../base/net/body.js";
 import { createDispatcher } from "../../base/net/dispatcher.js";
 import { MirrorFailed } from "./errors.js";
 
@@ -122,7 +124,8 @@ export function createFetcher(
     signal,
     backOff,
     get: (url, headers = {}) => request(url, headers, async (response) => response),
-    getText: (url, headers = {}) => request(url, headers, async (response) => ({ response, text: await response.text() })),
+    getText: (url, headers = {}) =>
+      request(url, headers, async (response) => ({ response, text: await bodyText(response.body, "document") })),
     close: () => dispatcher.destroy(),
   };
 }

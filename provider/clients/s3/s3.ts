@@ -1,8 +1,10 @@
 // An S3 client: list, get, put and presign. Requests go through node:http instead of fetch, to support a custom CA and proxies.
+
 import { createHash } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { AwsV4Signer } from "aws4fetch";
 import { XMLParser } from "fast-xml-parser";
+import { bodyText, ResponseTooLarge } from "../../base/net/body.js";
 import { ProxyFailed } from "../../base/net/proxy-failed.js";
 import { sendRequest } from "../../base/net/request.js";
 
@@ -133,7 +135,7 @@ const send = (url: URL, headers: Fields, ca: string | null, signal: AbortSignal,
 
 function connectionError(place: S3Place, cause: Error, signal: AbortSignal): Error {
   if (signal.aborted) return cause;
-  if (cause instanceof ProxyFailed) return new S3Failed(0, "", `${place.endpoint}: ${cause.message}`);
+  if (cause instanceof ProxyFailed || cause instanceof ResponseTooLarge) return new S3Failed(0, "", `${place.endpoint}: ${cause.message}`);
   const { code = "" } = cause as NodeJS.ErrnoException;
   const hint = /CERT|SELF_SIGNED|UNABLE_TO|ALTNAME/.test(code)
     ? "its certificate is not trusted: pass its CA certificate with --ca FILE"
@@ -176,13 +178,11 @@ function responseError(what: string, answer: IncomingMessage, body: S3Document, 
 }
 
 async function textOf(answer: IncomingMessage, place: S3Place, signal: AbortSignal): Promise<string> {
-  const chunks: Buffer[] = [];
   try {
-    for await (const chunk of answer) chunks.push(chunk as Buffer);
+    return await bodyText(answer, "document");
   } catch (cause) {
     throw connectionError(place, cause as Error, signal);
   }
-  return Buffer.concat(chunks).toString();
 }
 
 export async function getText(place: S3Place, key: string, signal: AbortSignal): Promise<string> {

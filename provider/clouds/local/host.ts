@@ -1,7 +1,8 @@
 // Converts a DOCKER_HOST value into connection settings for undici.
-import { readFileSync } from "node:fs";
+
 import { join } from "node:path";
 import type { Environment } from "../../base/environment.js";
+import { readInput } from "../../base/read-input.js";
 import { EngineError } from "./error.js";
 
 export interface EngineAddress {
@@ -20,7 +21,7 @@ const defaultFix = 'Use "unix:///var/run/docker.sock", "tcp://HOST:2375", or "tc
 function readCertificates(host: string, folder: string): NonNullable<EngineAddress["tls"]> {
   const read = (file: string): Buffer => {
     try {
-      return readFileSync(join(folder, file));
+      return readInput(join(folder, file), "certificates");
     } catch (cause) {
       throw new EngineError("refused", {
         code: "docker-tls-files-unreadable",

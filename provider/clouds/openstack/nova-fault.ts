@@ -1,6 +1,7 @@
 // Asks Nova why a server is in state ERROR. The OpenStack provider reports only the state, and none of its attributes has the fault.
-import { readFile } from "node:fs/promises";
+
 import type { Environment } from "../../base/environment.js";
+import { readInput } from "../../base/read-input.js";
 import type { Vendor } from "../../terraform/shim/vendor.js";
 import { objects, text } from "../shared/arguments.js";
 import { jsonOf, send } from "../shared/http.js";
@@ -26,7 +27,7 @@ export async function novaFault(vendor: Vendor, id: string, env: Environment = p
   const response = await send(`${url.replace(/\/$/, "")}/servers/${encodeURIComponent(id)}`, {
     method: "GET",
     headers: { accept: "application/json", "x-auth-token": token },
-    ca: env.OS_CACERT ? await readFile(env.OS_CACERT, "utf8") : undefined,
+    ca: env.OS_CACERT ? readInput(env.OS_CACERT, "certificates").toString() : undefined,
     env,
     signal: AbortSignal.timeout(10_000),
   });

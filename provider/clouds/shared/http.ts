@@ -1,8 +1,9 @@
 // HTTP for the clients of elastic machines. They make a handful of calls each, and the manager's bundle must fit into a ConfigMap, which
 // the clouds' SDKs would not.
+
 import type { IncomingHttpHeaders } from "node:http";
-import { text } from "node:stream/consumers";
 import type { Environment } from "../../base/environment.js";
+import { bodyText } from "../../base/net/body.js";
 import { sendRequest } from "../../base/net/request.js";
 import type { CloudFailure, CloudResult } from "./machines.js";
 
@@ -86,7 +87,7 @@ export async function send(address: string, request: HttpRequest): Promise<HttpR
     request.signal.throwIfAborted();
     const length = body === undefined ? {} : { "content-length": String(Buffer.byteLength(body)) };
     const response = await sendRequest(url, { method, headers: { ...headers, ...length }, body, ca, env, signal: stop.signal });
-    return { status: response.statusCode ?? 0, headers: response.headers, body: await text(response) };
+    return { status: response.statusCode ?? 0, headers: response.headers, body: await bodyText(response, "cloud") };
   } catch (cause) {
     const { message, code } = cause as NodeJS.ErrnoException;
     const why = stop.signal.aborted && !request.signal.aborted ? `no response within ${timeoutMs / 1000} s` : message || code;

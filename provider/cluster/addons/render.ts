@@ -1,7 +1,9 @@
 // Produces an addon's objects from its source: a manifest, a URL, a chart or the catalogue.
+
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { limits } from "../../../constructs/spec/limits.js";
+import { fileLimits } from "../../base/read-input.js";
 import { UserError } from "../../base/user-error.js";
 import { InvalidDocument } from "../../base/yaml/error.js";
 import { readYamlFile } from "../../base/yaml/read.js";
@@ -47,7 +49,8 @@ async function fetchManifest(url: string, sha256: string, { signal, env }: HelmO
   const fetcher = createFetcher({ signal }, env);
   try {
     const fetch = async (): Promise<void> => {
-      if (!(await exists(target)) || (await sha256Of(target)) !== sha256) await download(fetcher, { url, target, sha256 });
+      if (!(await exists(target)) || (await sha256Of(target)) !== sha256)
+        await download(fetcher, { url, target, sha256, limit: fileLimits.manifest });
     };
     await withLock(`${target}.lock`, () => undefined, signal, fetch);
     return readYamlFile(target, "manifest", "The manifest at source.url");

@@ -1,21 +1,22 @@
 // The service's only outgoing requests: to OpenID Connect issuers, and only at the origins that the operator allows. That covers the URLs
 // in an issuer's own metadata, and redirects are not followed.
+
 import { createRemoteJWKSet, customFetch, type JWTVerifyGetKey } from "jose";
 import * as oidc from "openid-client";
 import { fetch, type RequestInit } from "undici";
+import { responseLimits } from "../../base/net/body.js";
 import { createDispatcher } from "../../base/net/dispatcher.js";
 import type { IssuerHost } from "../core/project.js";
 import { hostOf, type Issuer } from "../tenancy/issuers.js";
 
 const timeoutSeconds = 10;
-const mostBytes = 1_048_576;
 
 const fetchFrom =
   (hosts: readonly IssuerHost[]) =>
   async (url: string, init: object): Promise<Response> => {
     const host = hostOf(hosts, url);
     if (!host) throw new Error(`${URL.canParse(url) ? new URL(url).origin : "its URL"} is not among the operator's issuer_hosts`);
-    const dispatcher = createDispatcher({ ca: host.ca }, { maxResponseSize: mostBytes });
+    const dispatcher = createDispatcher({ ca: host.ca }, { maxResponseSize: responseLimits.identity * 2 ** 20 });
     try {
       const answer = await fetch(url, { ...(init as RequestInit), redirect: "error", dispatcher });
       const bytes = await answer.arrayBuffer();

@@ -1,6 +1,8 @@
 // The few calls of the service's EKS API that the provider makes. AWS's SDK would add megabytes to the CLI.
+
 import { AwsV4Signer } from "aws4fetch";
 import { fetch } from "undici";
+import { responseLimits } from "../../base/net/body.js";
 import { createDispatcher } from "../../base/net/dispatcher.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import type { Taint } from "./objects.js";
@@ -66,7 +68,7 @@ export function eksClient({ endpoint, ...key }: Account, stop: AbortSignal) {
     const body = input ? JSON.stringify(input) : null;
     const { url, headers } = await new AwsV4Signer({ url: endpoint + path, method, body, service: "eks", ...key }).sign();
     const [response, text] = await withTimeLimit(30_000, stop, async (signal) => {
-      const dispatcher = createDispatcher();
+      const dispatcher = createDispatcher({}, { maxResponseSize: responseLimits.document * 2 ** 20 });
       try {
         const answer = await fetch(url, { method, headers: [...headers], body, signal, redirect: "error", dispatcher });
         return [answer, await answer.text()] as const;

@@ -1,7 +1,8 @@
 // Reads the current context of a kubeconfig, for a controller that runs outside its management cluster.
-import { readFileSync } from "node:fs";
+
 import { dirname, resolve } from "node:path";
 import { isRecord } from "../../base/json.js";
+import { readNamedInput } from "../../base/read-input.js";
 import { UserError } from "../../base/user-error.js";
 import { InvalidDocument } from "../../base/yaml/error.js";
 import { charactersOf, readFirstDocument, readYamlFile } from "../../base/yaml/read.js";
@@ -37,7 +38,9 @@ function contextIn(path: string): { readonly cluster: Fields; readonly user: Fie
 /** `credentials` reads the files again, so a renewed token needs no restart. */
 export function readKubeconfig(path: string): { readonly endpoint: string; readonly credentials: () => Credentials } {
   const file = (name: unknown): string | undefined =>
-    typeof name === "string" ? readFileSync(resolve(dirname(path), name), "utf8") : undefined;
+    typeof name === "string"
+      ? readNamedInput(resolve(dirname(path), name), "certificates", `The file ${name} of ${path}`).toString()
+      : undefined;
   const pem = (fields: Fields, name: string): string | undefined =>
     typeof fields[`${name}-data`] === "string" ? Buffer.from(String(fields[`${name}-data`]), "base64").toString() : file(fields[name]);
   const credentials = (): Credentials => {

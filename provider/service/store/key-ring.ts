@@ -1,6 +1,7 @@
 // The keys that encrypt the data keys. They live in a file, outside the database and its backups.
+
 import { createCipheriv, createDecipheriv, createHash, randomBytes } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readNamedInput } from "../../base/read-input.js";
 import { UserError } from "../../base/user-error.js";
 
 export interface RingKey {
@@ -13,7 +14,8 @@ export const newKeyLine = (): string => `${randomBytes(32).toString("base64")}\n
 /** One base64 key a line. The first encrypts; all decrypt. */
 export function readKeyRing(path: string): readonly [RingKey, ...RingKey[]] {
   const fix = "Each line must be 32 random bytes in base64, as from openssl rand -base64 32.";
-  const keys = readFileSync(path, "utf8")
+  const keys = readNamedInput(path, "credentials", `The key file ${path}`)
+    .toString()
     .split("\n")
     .flatMap((text, index) => {
       const line = text.trim();

@@ -1,7 +1,9 @@
 // Reads the files of a Terraform configuration, as Terraform and OpenTofu select and merge them.
-import { readdirSync, readFileSync, statSync } from "node:fs";
+
+import { readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Environment } from "../../base/environment.js";
+import { readInput } from "../../base/read-input.js";
 import { variableOptions } from "./command-line.js";
 import { parseHcl } from "./hcl.js";
 import { type Block, type Body, type Expression, text } from "./syntax.js";
@@ -30,7 +32,9 @@ export function readText({ root }: Files, file: string): string {
   const path = resolve(root, file);
   // reading a pipe would block, or take the input that is meant for Terraform
   if (!statSync(path).isFile()) throw new TypeError(`${file} is not a regular file`);
-  return readFileSync(path, "utf8").replace(/^\uFEFF/, "");
+  return readInput(path, "configuration")
+    .toString()
+    .replace(/^\uFEFF/, "");
 }
 
 const namesIn = (files: Files, directory: string): readonly string[] =>

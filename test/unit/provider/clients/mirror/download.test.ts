@@ -160,3 +160,22 @@ describe("download", () => {
     await expect(download(fetcher(), { url, target: join(folder, "f"), sha256: "" })).rejects.toMatchObject({ code: "EISDIR" });
   });
 });
+
+describe("a response that never ends", () => {
+  const endless = () =>
+    server((_, response) => {
+      const more = (): void => void response.write(body, (failed) => failed || more());
+      more();
+    });
+
+  it("stops a download at its limit, and leaves no file", async () => {
+    const folder = await scratch();
+    const file = { url: await endless(), target: join(folder, "file"), sha256: "0", limit: 2 };
+    await expect(download(fetcher(), file)).rejects.toThrow("the response is larger than the limit of 2 MiB");
+    expect(await readdir(folder)).toEqual([]);
+  });
+
+  it("stops a text at the limit for documents", async () => {
+    await expect(fetcher().getText(await endless())).rejects.toThrow("the response is larger than the limit of 16 MiB");
+  });
+});
