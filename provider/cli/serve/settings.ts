@@ -1,16 +1,18 @@
 // Reads and checks the flags of `serve`.
-import { readFileSync } from "node:fs";
+
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { createSecureContext } from "node:tls";
+import { readNamedInput } from "../../base/read-input.js";
 import { UserError } from "../../base/user-error.js";
 import { type Address, isLoopback, parseAddress, type Tls } from "../../service/server/listen.js";
 import type { StoreLocation } from "../../service/server/open-store.js";
 import type { ApiOptions } from "../../service/server/start.js";
+import { parseDatabaseUrl } from "../../service/store/database-url.js";
 import { version } from "../../version.js";
 import { durationIn, type FlagValues, first, has, type Io, wholeNumber } from "../command.js";
 
-type Place = Pick<Io, "env" | "cwd">;
+type Place = Pick<Io, "env" | "cwd" | "say">;
 
 export function required(flags: FlagValues, name: string): string {
   const value = first(flags, name);
@@ -19,14 +21,13 @@ export function required(flags: FlagValues, name: string): string {
 }
 
 /** undefined selects the embedded database. */
-export function externalUrl(flags: FlagValues, { env }: Place): string | undefined {
+export function externalUrl(flags: FlagValues, { env, say }: Place): string | undefined {
   const url = first(flags, "database-url") ?? (has(flags, "data-dir") ? undefined : env.HONEST_PAAS_DATABASE_URL || undefined);
   if (url === undefined) return undefined;
-  // The URL may hold a password, so it is not quoted.
-  if (!/^postgres(ql)?:\/\//.test(url) || !URL.canParse(url))
-    throw new UserError(
-      "The database URL is invalid. Allowed: postgresql://USER@HOST:PORT/DATABASE, with special characters percent-encoded.",
-    );
+  const { ignored } = parseDatabaseUrl(url, env);
+  // A malformed password may end up among the names.
+  const names = ignored.map((name) => (/^[a-z_]{1,30}$/.test(name) ? name : "(not shown)"));
+  if (names.length > 0) say(`warning: these parameters of the database URL have no effect: ${names.join(", ")}.`);
   if (has(flags, "data-dir")) throw new UserError("--data-dir is for the embedded database. Remove it, or --database-url.");
   return url;
 }
@@ -49,7 +50,7 @@ export function storeLocation(flags: FlagValues, io: Place, uid = process.getuid
 
 function tlsOf(flags: FlagValues, { cwd }: Place): Tls | undefined {
   if (!has(flags, "tls-cert") && !has(flags, "tls-key")) return undefined;
-  const read = (name: string): string => readFileSync(resolve(cwd, required(flags, name)), "utf8");
+  const read = (name: string): string => readNamedInput(resolve(cwd, required(flags, name)), "certificates", `--${name}`).toString();
   const tls = { cert: read("tls-cert"), key: read("tls-key") };
   try {
     createSecureContext(tls);

@@ -1,4 +1,5 @@
 // A runner: takes the workflows of one shard's queue from DBOS, and those of runners that stopped reporting. Only this file uses DBOS.
+
 import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { DBOS } from "@dbos-inc/dbos-sdk";
@@ -10,6 +11,7 @@ import { closeInvoices } from "../billing/invoices.js";
 import type { Log } from "../core/log.js";
 import { type Database, whileUnavailable } from "../store/database.js";
 import { secondsFromNow } from "../store/lease.js";
+import { FailoverPool } from "../store/pool.js";
 import {
   applicationName,
   applicationVersion,
@@ -42,7 +44,12 @@ export interface Runner {
 }
 
 /** Creates or upgrades DBOS's own tables. */
-export const migrateEngine = (databaseUrl: string): Promise<void> => DBOS.migrate(databaseUrl);
+export async function migrateEngine(databaseUrl: string): Promise<void> {
+  // DBOS takes one host here, and would retry a wrong one for minutes.
+  const pool = new FailoverPool(databaseUrl, 1, 0);
+  await pool.query("select 1").finally(() => pool.end());
+  await DBOS.migrate(pool.url);
+}
 
 function engineLogger(log: Log) {
   const at = (level: "warn" | "error") => (entry: unknown) => log(level, messageOf(entry), { source: "dbos" });
@@ -164,16 +171,12 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
   };
   await heartbeat();
 
-  // A frozen runner must not keep its row locks. DBOS's own option for this makes the driver print a deprecation warning.
-  const url = new URL(options.databaseUrl);
-  url.searchParams.set(
-    "options",
-    `${url.searchParams.get("options") ?? ""} -c idle_in_transaction_session_timeout=${leaseSeconds * 500}`.trim(),
-  );
+  const pool = new FailoverPool(options.databaseUrl, 5, leaseSeconds * 500);
   DBOS.setConfig({
     name: applicationName,
-    systemDatabaseUrl: url.href,
-    systemDatabasePoolSize: 5,
+    // only for its log
+    systemDatabaseUrl: "postgresql://localhost/honest-paas",
+    systemDatabasePool: pool,
     applicationVersion,
     executorID: id,
     listenQueues: [queueOf(shard)],
@@ -213,6 +216,7 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
       stopped.abort();
       await Promise.all(loops);
       await DBOS.shutdown({ workflowCompletionTimeoutMS: 5_000 });
+      await pool.end();
       // Whatever is still pending can be taken over at once.
       await db.deleteFrom("runners").where("id", "=", id).execute();
     },

@@ -22,7 +22,7 @@ export interface OpenStore extends Store {
 
 /** DBOS's tables and the service's own. Returns the service's migrations that ran. */
 export async function migrateAll(db: Database, url: string): Promise<readonly string[]> {
-  // DBOS would retry a wrong URL for minutes.
+  // An unreachable server is reported here, as unavailable.
   await sql`select 1`.execute(db);
   await migrateEngine(url);
   return migrate(db);

@@ -1,7 +1,9 @@
 // The connection pool, and what to do when PostgreSQL is away.
+
 import { Kysely, PostgresDialect } from "kysely";
 import pg from "pg";
 import { type Clock, systemClock } from "../../base/clock.js";
+import { FailoverPool } from "./pool.js";
 import type { Tables } from "./schema.js";
 
 /** A pool or a transaction. */
@@ -24,16 +26,9 @@ function classified(client: pg.PoolClient, lost: WeakSet<object>) {
   };
 }
 
-/** `stalledMs`: PostgreSQL ends a transaction that is idle for this long, so that a frozen process cannot keep its row locks. */
+/** `url` is in libpq's form. `stalledMs`: how long a transaction may be idle. */
 export function openDatabase(url: string, stalledMs = 30_000): Database {
-  const pool = new pg.Pool({
-    connectionString: url,
-    max: 10,
-    connectionTimeoutMillis: 10_000,
-    keepAlive: true,
-    idle_in_transaction_session_timeout: stalledMs,
-    application_name: "honest-paas",
-  });
+  const pool = new FailoverPool(url, 10, stalledMs);
   const lost = new WeakSet<object>();
   // Without listeners, a connection that PostgreSQL closes would end the process.
   pool.on("error", (_cause, client) => lost.add(client));

@@ -1,9 +1,9 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { readFlags } from "../../../../../provider/cli/parse.js";
 import { serveCommands } from "../../../../../provider/cli/serve/command.js";
 import { serveSettings, storeLocation } from "../../../../../provider/cli/serve/settings.js";
 
-const io = { env: { HOME: "/home/u" }, cwd: "/here" };
+const io = { env: { HOME: "/home/u" }, cwd: "/here", say: vi.fn() };
 const settings = (words: string) => serveSettings(readFlags(serveCommands[0]?.flags ?? [], words.split(" ").filter(Boolean)), io);
 const external = "--database-url postgresql://db/x --key-file keys";
 
@@ -26,9 +26,14 @@ it.each([
   ["--role api", /needs --database-url/],
   ["--role boss", /Allowed: api, runner, all/],
   ["--database-url postgresql://db/x", /needs --key-file/],
-  ["--database-url mysql://u:hunter2@db", /^The database URL is invalid\. Allowed: [^2]*$/],
+  ["--database-url mysql://u:hunter2@db", /^The database URL is invalid: [^2]*$/],
   ["--authenticator-url http://a.example.org", /Allowed: https:/],
   ["--tls-key k", /--tls-cert is required/],
 ])("refuses %s", (words, message) => {
   expect(() => settings(words)).toThrow(message);
+});
+
+it("names the parameters of a database URL that have no effect", () => {
+  settings("--database-url postgresql://db/x?sslmode=require&sslcrl=a&channel_binding=require --key-file keys");
+  expect(io.say).toHaveBeenCalledWith("warning: these parameters of the database URL have no effect: sslcrl, channel_binding.");
 });

@@ -1,0 +1,68 @@
+// A connection pool that finds the primary among the hosts of a URL, also after a failover. The driver's own knows one host.
+import pg from "pg";
+import { parseDatabaseUrl } from "./database-url.js";
+
+type Connected = (cause: Error | undefined, client: pg.PoolClient | undefined, release: (cause?: unknown) => void) => void;
+
+async function requirePrimary(client: pg.ClientBase): Promise<void> {
+  const { rows } = await client.query<{ readonly standby: boolean }>("select pg_is_in_recovery() as standby");
+  if (rows[0]?.standby) throw new Error("the server is a read-only standby");
+}
+
+/** An attempt that only lacked TLS or a socket says least about what is wrong. */
+const isTelling = ({ message }: Error): boolean => !/does not support SSL|ENOENT/.test(message);
+
+export class FailoverPool extends pg.Pool {
+  private readonly attempts: readonly string[];
+
+  /** `stalledMs`: PostgreSQL ends a transaction that is idle for this long, so that a frozen process cannot keep its row locks. */
+  constructor(url: string, max: number, stalledMs: number) {
+    const { attempts } = parseDatabaseUrl(url);
+    super({
+      connectionString: attempts[0],
+      max,
+      connectionTimeoutMillis: 10_000,
+      keepAlive: true,
+      idle_in_transaction_session_timeout: stalledMs,
+      application_name: "honest-paas",
+      onConnect: requirePrimary,
+    });
+    this.attempts = attempts;
+    // Without a listener, an idle connection that PostgreSQL closes would end the process.
+    this.on("error", () => undefined);
+  }
+
+  /** The URL of the last connection, in the driver's own form. */
+  get url(): string {
+    return String(this.options.connectionString);
+  }
+
+  override connect(): Promise<pg.PoolClient>;
+  override connect(callback: Connected): void;
+  override connect(callback?: Connected): Promise<pg.PoolClient> | undefined {
+    const connecting = this.firstThatAnswers();
+    if (!callback) return connecting;
+    connecting.then(
+      (client) => callback(undefined, client, client.release as (cause?: unknown) => void),
+      (cause: Error) => callback(cause, undefined, () => undefined),
+    );
+    return undefined;
+  }
+
+  private async firstThatAnswers(): Promise<pg.PoolClient> {
+    const failures: Error[] = [];
+    const last = this.url;
+    for (const url of new Set([last, ...this.attempts])) {
+      this.options.connectionString = url;
+      try {
+        return await super.connect();
+      } catch (cause) {
+        failures.push(cause as Error);
+        // The pool is full, which another host would not change.
+        if (/timeout exceeded when trying to connect/.test((cause as Error).message)) break;
+      }
+    }
+    this.options.connectionString = last;
+    throw failures.find(isTelling) ?? failures[0];
+  }
+}
