@@ -4,9 +4,11 @@ import type { ClusterSpec } from "./gen/spec.js";
 import type { Problem } from "./problem.js";
 import { escapedFlagWarnings } from "./rules/characters.js";
 import { contentWarnings } from "./rules/content.js";
+import { accessWarnings } from "./warnings/access.js";
 import { allowListWarnings } from "./warnings/allow-list.js";
 import { auditWarnings } from "./warnings/audit.js";
 import { rangeWarnings } from "./warnings/ranges.js";
+import { scalingWarnings } from "./warnings/scaling.js";
 import { unusedWarnings } from "./warnings/unused.js";
 import { zoneWarnings } from "./warnings/zones.js";
 
@@ -16,6 +18,8 @@ export const warnings = (spec: ClusterSpec): readonly Problem[] => [
   ...allowListWarnings(spec),
   ...rangeWarnings(spec),
   ...unusedWarnings(spec),
+  ...accessWarnings(spec),
+  ...scalingWarnings(spec),
   ...auditWarnings(spec),
   ...nothingToDownloadFrom(spec),
   ...escapedFlagWarnings(spec),

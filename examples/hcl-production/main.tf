@@ -105,7 +105,7 @@ resource "honest_node_group" "web" {
   instance_types     = ["m7i.xlarge"]
   image              = var.image
   disk_size          = 50
-  scaling_config     = { desired_size = 3, max_size = 12 }
+  scaling_config     = { desired_size = 3, min_size = 3, max_size = 12 }
   autoscaling        = { enabled = true }
   node_repair_config = { enabled = true }
 }

@@ -32,7 +32,7 @@ cluster.addNodeGroup("web", {
   instanceTypes: ["m7i.xlarge"],
   image,
   diskSize: 50,
-  scalingConfig: { desiredSize: 3, maxSize: 12 },
+  scalingConfig: { desiredSize: 3, minSize: 3, maxSize: 12 },
   autoscaling: { enabled: true },
   nodeRepairConfig: { enabled: true },
 });

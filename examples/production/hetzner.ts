@@ -26,7 +26,7 @@ const cluster = new Cluster(stack, "prod", {
 cluster.addNodeGroup("web", {
   instanceTypes: ["cpx42", "cx43"],
   image,
-  scalingConfig: { desiredSize: 3, maxSize: 12 },
+  scalingConfig: { desiredSize: 3, minSize: 3, maxSize: 12 },
   autoscaling: { enabled: true },
   nodeRepairConfig: { enabled: true },
 });

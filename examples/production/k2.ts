@@ -33,7 +33,7 @@ cluster.addNodeGroup("web", {
   instanceTypes: ["m5.xlarge"],
   image,
   diskSize: 48,
-  scalingConfig: { desiredSize: 3, maxSize: 12 },
+  scalingConfig: { desiredSize: 3, minSize: 3, maxSize: 12 },
   autoscaling: { enabled: true },
   nodeRepairConfig: { enabled: true },
 });

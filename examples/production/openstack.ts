@@ -42,7 +42,7 @@ const cluster = new Cluster(stack, "prod", {
 cluster.addNodeGroup("web", {
   instanceTypes: ["m1.medium"],
   image,
-  scalingConfig: { desiredSize: 3, maxSize: 6 },
+  scalingConfig: { desiredSize: 3, minSize: 3, maxSize: 6 },
   autoscaling: { enabled: true },
   nodeRepairConfig: { enabled: true },
 });

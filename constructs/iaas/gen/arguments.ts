@@ -322,7 +322,8 @@ export interface Arguments {
     readonly self_heal?: In<boolean>;
     readonly admin_groups?: In<readonly In<string>[]>;
     readonly role_bindings?: In<readonly In<{
-      readonly group: In<string>;
+      readonly group?: In<string>;
+      readonly user?: In<string>;
       readonly cluster_role: In<string>;
       readonly namespaces?: In<readonly In<string>[]>;
     }>[]>;

@@ -398,7 +398,7 @@ export interface AccessConfigProps {
    */
   readonly oidc?: readonly OidcIssuerProps[] | undefined;
   /**
-   * Grants ClusterRoles to groups of OIDC issuers, client certificates or the token webhook.
+   * Grants ClusterRoles to groups or users of OIDC issuers, client certificates or the token webhook.
    * Effect of a change: in place.
    */
   readonly roleBindings?: readonly RoleBindingProps[] | undefined;
@@ -480,10 +480,15 @@ export interface OidcIssuerProps {
 
 export interface RoleBindingProps {
   /**
-   * The group, with its issuer's prefix, such as "corp:developers".
+   * The group, with its issuer's prefix, such as "corp:developers". Set either this or user.
    * Effect of a change: in place.
    */
-  readonly group: string;
+  readonly group?: string | undefined;
+  /**
+   * The user, with the issuer's prefix, such as "corp:dave". Set either this or group.
+   * Effect of a change: in place.
+   */
+  readonly user?: string | undefined;
   /**
    * Name of a ClusterRole, such as "view", "edit", "admin" or "cluster-admin".
    * Effect of a change: in place.
@@ -1796,7 +1801,7 @@ export interface ScalingConfigProps {
    */
   readonly desiredSize: number;
   /**
-   * Lowest allowed desired_size.
+   * Lowest allowed desired_size. The autoscaler never goes below desired_size, so with autoscaling set both to the same number.
    * @default 0
    * Effect of a change: in place.
    */
@@ -2303,7 +2308,7 @@ export interface AccessConfigInput {
    */
   readonly oidc?: readonly OidcIssuerInput[] | undefined;
   /**
-   * Grants ClusterRoles to groups of OIDC issuers, client certificates or the token webhook.
+   * Grants ClusterRoles to groups or users of OIDC issuers, client certificates or the token webhook.
    * Effect of a change: in place.
    */
   readonly role_bindings?: readonly RoleBindingInput[] | undefined;
@@ -2385,10 +2390,15 @@ export interface OidcIssuerInput {
 
 export interface RoleBindingInput {
   /**
-   * The group, with its issuer's prefix, such as "corp:developers".
+   * The group, with its issuer's prefix, such as "corp:developers". Set either this or user.
    * Effect of a change: in place.
    */
-  readonly group: string;
+  readonly group?: string | undefined;
+  /**
+   * The user, with the issuer's prefix, such as "corp:dave". Set either this or group.
+   * Effect of a change: in place.
+   */
+  readonly user?: string | undefined;
   /**
    * Name of a ClusterRole, such as "view", "edit", "admin" or "cluster-admin".
    * Effect of a change: in place.
@@ -3701,7 +3711,7 @@ export interface ScalingConfigInput {
    */
   readonly desired_size: number;
   /**
-   * Lowest allowed desired_size.
+   * Lowest allowed desired_size. The autoscaler never goes below desired_size, so with autoscaling set both to the same number.
    * @default 0
    * Effect of a change: in place.
    */
@@ -4208,7 +4218,7 @@ export interface AccessConfigSpec {
    */
   readonly oidc: readonly OidcIssuerSpec[] | null;
   /**
-   * Grants ClusterRoles to groups of OIDC issuers, client certificates or the token webhook.
+   * Grants ClusterRoles to groups or users of OIDC issuers, client certificates or the token webhook.
    * Effect of a change: in place.
    */
   readonly role_bindings: readonly RoleBindingSpec[];
@@ -4290,10 +4300,15 @@ export interface OidcIssuerSpec {
 
 export interface RoleBindingSpec {
   /**
-   * The group, with its issuer's prefix, such as "corp:developers".
+   * The group, with its issuer's prefix, such as "corp:developers". Set either this or user.
    * Effect of a change: in place.
    */
-  readonly group: string;
+  readonly group: string | null;
+  /**
+   * The user, with the issuer's prefix, such as "corp:dave". Set either this or group.
+   * Effect of a change: in place.
+   */
+  readonly user: string | null;
   /**
    * Name of a ClusterRole, such as "view", "edit", "admin" or "cluster-admin".
    * Effect of a change: in place.
@@ -5606,7 +5621,7 @@ export interface ScalingConfigSpec {
    */
   readonly desired_size: number;
   /**
-   * Lowest allowed desired_size.
+   * Lowest allowed desired_size. The autoscaler never goes below desired_size, so with autoscaling set both to the same number.
    * @default 0
    * Effect of a change: in place.
    */

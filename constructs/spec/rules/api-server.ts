@@ -4,6 +4,7 @@ import type { ClusterSpec } from "../gen/spec.js";
 import type { Problem } from "../problem.js";
 import { auditBucketProblems } from "./audit.js";
 import { issuerProblems } from "./oidc.js";
+import { roleBindingProblems } from "./role-bindings.js";
 import { caProblems, urlProblems } from "./server-address.js";
 
 type Path = Problem["path"];
@@ -41,6 +42,7 @@ export function apiServerRules(spec: ClusterSpec): readonly Problem[] {
   return [
     ...(webhook ? [...urlProblems(webhook.url, at("url")), ...caProblems(webhook.ca, at("ca"))] : []),
     ...issuerProblems(spec.access_config.oidc ?? [], ["access_config", "oidc"], ownIssuers),
+    ...roleBindingProblems(spec.access_config.role_bindings, ["access_config", "role_bindings"]),
     ...(spec.audit.target ? auditBucketProblems(spec.audit.target.s3, ["audit", "target", "s3"]) : []),
     ...flagProblems(spec),
   ];

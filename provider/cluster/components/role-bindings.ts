@@ -1,26 +1,22 @@
-// Binds groups to ClusterRoles, in the whole cluster or in namespaces.
+// Binds groups and users to ClusterRoles, in the whole cluster or in namespaces.
+import type { RoleBinding } from "../../../constructs/spec/rules/role-bindings.js";
 import type { KubeClient } from "../../clients/kube/client.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { isConflict, type Outcome, ok } from "../../clients/kube/outcome.js";
 import type { OperationOptions } from "../lifecycle/membership/operation.js";
 import { clusterRoleBinding } from "./rbac.js";
 
-export interface RoleBinding {
-  readonly group: string;
-  readonly cluster_role: string;
-  /** Absent or null for the whole cluster. An empty list grants nothing. */
-  readonly namespaces?: readonly string[] | null;
-}
-
 /** One object for each role and namespace. A binding's role cannot change, so it is part of the name. */
 export function roleBindingObjects(bindings: readonly RoleBinding[]): readonly KubeObject[] {
-  const groups = new Map<string, ReadonlySet<string>>();
-  for (const { group, cluster_role, namespaces } of bindings)
-    for (const key of (namespaces ?? [""]).map((namespace) => `${namespace}/${cluster_role}`))
-      groups.set(key, new Set([...(groups.get(key) ?? []), group]));
-  return [...groups.keys()].sort().map((key) => {
+  const byKey = new Map<string, readonly RoleBinding[]>();
+  for (const binding of bindings)
+    for (const key of (binding.namespaces ?? [""]).map((namespace) => `${namespace}/${binding.cluster_role}`))
+      byKey.set(key, [...(byKey.get(key) ?? []), binding]);
+  return [...byKey.keys()].sort().map((key) => {
     const [namespace = "", role = ""] = key.split("/");
-    const subjects = [...(groups.get(key) ?? [])].sort().map((name) => ({ kind: "Group" as const, name }));
+    const subjectsOf = (field: "group" | "user", kind: "Group" | "User") =>
+      [...new Set((byKey.get(key) ?? []).flatMap((binding) => binding[field] ?? []))].sort().map((name) => ({ kind, name }));
+    const subjects = [...subjectsOf("group", "Group"), ...subjectsOf("user", "User")];
     const binding = clusterRoleBinding(`honest-paas:access:${role}`, role, ...subjects);
     return namespace === "" ? binding : { ...binding, kind: "RoleBinding", metadata: { ...binding.metadata, namespace } };
   });

@@ -89,7 +89,7 @@ export const fields = {
     tags,
   },
   "identity provider": {
-    oidc: honored("The operator lists the allowed issuers. Both prefixes default to the issuer's URL and #."),
+    oidc: honored("The operator lists the allowed issuers. Both prefixes default to the issuer's URL and #, and cannot be turned off."),
     tags,
   },
 } as const satisfies Record<string, Readonly<Record<string, Rule>>>;

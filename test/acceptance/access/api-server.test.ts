@@ -127,6 +127,22 @@ it("creates a binding's namespace, changes its role, and keeps the namespace whe
   });
 });
 
+it("grants a role to a user, and not to a group of that name", async () => {
+  await server.apply("bindings", roleBindingObjects([{ user: "corp:dave", cluster_role: "cluster-admin" }]));
+  const isAllowed = async (subject: object): Promise<unknown> => {
+    const spec = { ...subject, resourceAttributes: { verb: "get", resource: "pods" } };
+    const review = await server.client.create({
+      apiVersion: "authorization.k8s.io/v1",
+      kind: "SubjectAccessReview",
+      metadata: { name: "" },
+      spec,
+    });
+    return review.ok ? (review.value.status as { readonly allowed: boolean }).allowed : review.failure.message;
+  };
+  await eventually("the binding", 10, async () => (await isAllowed({ user: "corp:dave" })) === true || undefined);
+  expect(await isAllowed({ user: "other", groups: ["corp:dave"] })).toBe(false);
+});
+
 it("visits more than a page of Secrets, and logs them without their values", async () => {
   const secret = (n: number) => ({ apiVersion: "v1", kind: "Secret", metadata: { name: `s-${n}`, namespace: "default" }, immutable: true });
   await Promise.all(Array.from({ length: 105 }, (_, n) => server.client.create({ ...secret(n), stringData: { value: "the-canary" } })));

@@ -1,7 +1,9 @@
 // Who may use the cluster: the attributes oidc and role_bindings of honest_barrier.
+
 import { type Issuer, issuerProblems } from "../../../../constructs/spec/rules/oidc.js";
+import { type RoleBinding, roleBindingProblems } from "../../../../constructs/spec/rules/role-bindings.js";
 import { awaitIssuers, oidcObjects } from "../../../cluster/components/oidc.js";
-import { createNamespaces, type RoleBinding, roleBindingObjects } from "../../../cluster/components/role-bindings.js";
+import { createNamespaces, roleBindingObjects } from "../../../cluster/components/role-bindings.js";
 import type { Attribute } from "../../../terraform/framework/schema.js";
 import { hasUnknown, type Value } from "../../../terraform/framework/value.js";
 import { asDiagnostic } from "../../shared/messages.js";
@@ -49,11 +51,12 @@ export const roleBindings = systemPart({
   attributes: {
     role_bindings: {
       optional: true,
-      description: "Grants ClusterRoles to groups. Default: none. Updated in place.",
+      description: "Grants ClusterRoles to groups or users. Default: none. Updated in place.",
       nested: {
         mode: "list",
         attributes: {
-          group: required("The group, with its issuer's prefix."),
+          group: optional("The group, with its issuer's prefix. Set either this or `user`."),
+          user: optional("The user, with the issuer's prefix. Set either this or `group`."),
           cluster_role: required('Name of a ClusterRole, such as "view".'),
           namespaces: {
             type: { list: "string" },
@@ -64,6 +67,7 @@ export const roleBindings = systemPart({
       },
     },
   },
+  validate: (config) => roleBindingProblems(itemsOf<RoleBinding>(config.role_bindings), ["role_bindings"]).map(asDiagnostic),
   objects: ({ barrier }) => roleBindingObjects(itemsOf<RoleBinding>(barrier.role_bindings)),
   beforeApply: createNamespaces,
 });

@@ -15,6 +15,8 @@ function configOf({ settings }: Project, oidc: Inputs["AssociateIdentityProvider
   const issuer = allowed.find(({ url }) => url === oidc.issuerUrl);
   if (!issuer)
     throw invalid("oidc.issuerUrl", `is not among the operator's issuers. Allowed: ${allowed.map(({ url }) => url).join(", ") || "none"}.`);
+  if (oidc.usernamePrefix === "-")
+    throw invalid("oidc.usernamePrefix", 'got "-", but user names always have a prefix here. Omit it, or set one such as "corp:".');
   const prefix = `${issuer.url}#`;
   const spec = {
     name: newSlug(oidc.identityProviderConfigName),
