@@ -1,4 +1,5 @@
 // A cluster made by plain kubeadm becomes a hosted one with its workload running, and its nodes give way to a node group.
+
 import { X509Certificate } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,6 +9,7 @@ import { toCamel } from "../../constructs/spec/casing.js";
 import { pinsOf } from "../../constructs/spec/version.js";
 import { connect } from "../../provider/clients/kube/client.js";
 import { issueClient } from "../../provider/clients/pki/issue.js";
+import type { Finding } from "../../provider/cluster/hosted/adoption/findings.js";
 import { startWriter } from "../support/clusters/api-writer.js";
 import { leftovers, run } from "../support/clusters/demo-project.js";
 import { type KubeadmCluster, kubeadmCluster, terraformed } from "../support/clusters/kubeadm-cluster.js";
@@ -108,9 +110,14 @@ describe.each([
 
   it("is checked, and the check prints its spec", async () => {
     const { stdout } = await must(oldProject.tool("adopt", "check", "--endpoint", old.endpoint, "--pki-folder", "pki", "--json"));
-    const checked = JSON.parse(stdout) as { readonly spec: Props; readonly warnings: readonly { readonly code: string }[] };
-    expect(checked.warnings.map(({ code }) => code)).toEqual(["proxy.mode", "kubelet.self_signed", "kubelet.settings"]);
-    expect(checked.spec).toMatchObject({ version: "1.36.3", control_plane: { component_flags: { "kube-apiserver.event-ttl": "2h" } } });
+    const checked = JSON.parse(stdout) as { readonly spec: Props; readonly warnings: readonly Finding[] };
+    expect(checked.warnings.map(({ code }) => code)).toEqual(["names.lost", "proxy.mode", "kubelet.self_signed", "kubelet.settings"]);
+    // maxPods is a flag of the kubelets, and in no ConfigMap
+    expect(checked.warnings.at(-1)?.message).toContain(
+      ": evictionHard.nodefs.available, featureGates.KubeletInUserNamespace, imageGCHighThresholdPercent, maxPods.",
+    );
+    const component_flags = { "kube-apiserver.event-ttl": "2h", "etcd.quota-backend-bytes": "3000000000" };
+    expect(checked.spec).toMatchObject({ version: "1.36.3", control_plane: { component_flags } });
     spec = checked.spec;
   });
 

@@ -51,7 +51,7 @@ export function terraformed(dir = mkdtempSync(join(tmpdir(), "hp-adoption-"))): 
 
 const kubeletUnit = `[Service]
 EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
-ExecStart=/usr/local/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml $KUBELET_KUBEADM_ARGS
+ExecStart=/usr/local/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml --max-pods=120 $KUBELET_KUBEADM_ARGS
 Restart=always
 RestartSec=2
 `;
@@ -66,6 +66,8 @@ host.unit("kubelet", ${JSON.stringify(kubeletUnit)})
 
 const [etcdRepository, etcdTag] = componentImages.etcd.split("/etcd:");
 
+const flags = (values: Readonly<Record<string, string>>) => Object.entries(values).map(([name, value]) => ({ name, value }));
+
 const kubeadmConfiguration = (address: string): string =>
   [
     { apiVersion: "kubeadm.k8s.io/v1beta4", kind: "InitConfiguration", localAPIEndpoint: { advertiseAddress: address } },
@@ -74,8 +76,18 @@ const kubeadmConfiguration = (address: string): string =>
       kind: "ClusterConfiguration",
       kubernetesVersion: `v${version}`,
       networking: { podSubnet: podCidr, serviceSubnet: serviceCidr },
-      apiServer: { extraArgs: [{ name: "event-ttl", value: "2h" }] },
-      etcd: { local: { imageRepository: etcdRepository, imageTag: etcdTag } },
+      // with an empty flag as kind sets one, and names as Kubespray lists them
+      apiServer: {
+        extraArgs: flags({ "event-ttl": "2h", "runtime-config": "" }),
+        certSANs: ["localhost", "::1", "lb-apiserver.kubernetes.local"],
+      },
+      etcd: {
+        local: {
+          imageRepository: etcdRepository,
+          imageTag: etcdTag,
+          extraArgs: flags({ "quota-backend-bytes": "3000000000", metrics: "basic" }),
+        },
+      },
       dns: { imageTag: `v${pins?.coredns}` },
     },
     {

@@ -1,10 +1,12 @@
 // The check before an adoption, shared by `honest-paas adopt check` and honest_adoption.
+
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { jwksOf } from "../../access/issuer-documents.js";
-import { type Finding, obstacles, settingsOf, warnings } from "./findings.js";
+import { type Finding, nodeMaskOf, obstacles, settingsOf, warnings } from "./findings.js";
 import { sortFlags } from "./flags.js";
-import { flagsOf, type Survey, survey } from "./survey.js";
+import { kubeletNames, sortNames } from "./names.js";
+import { type Survey, survey } from "./survey.js";
 
 export interface Checked {
   readonly found: Survey;
@@ -20,34 +22,24 @@ export async function checkAdoption(client: KubeClient, tokenKey: string, call: 
   return ok({ found: found.value, obstacles: obstacles(found.value, keys[0]?.kid ?? ""), warnings: warnings(found.value) });
 }
 
-/** The names under which the old kubelets reach the API. */
-const kubeletNames = ({ kubeadm, staticPods }: Survey): readonly string[] =>
-  [kubeadm?.endpoint?.replace(/:\d+$/, ""), ...staticPods.map(({ flags }) => flags["advertise-address"])].flatMap(
-    (name) => name?.toLowerCase() ?? [],
-  );
-
-const endpointNames = (found: Survey): readonly string[] =>
-  [...new Set([...kubeletNames(found), ...(found.kubeadm?.certNames ?? [])])].sort();
-
 /** The fields of the spec that follow from the cluster. */
 export function suggestedSpec(found: Survey, adopt: { readonly endpoint: string; readonly pki_folder: string }) {
   const { version, service_ipv4_cidr, pod_ipv4_cidr } = settingsOf(found);
   const { carried } = sortFlags(found);
-  const manager = flagsOf(found, "kube-controller-manager");
-  const mask = manager["node-cidr-mask-size"] ?? manager["node-cidr-mask-size-ipv4"];
+  const mask = nodeMaskOf(found);
   return {
     version,
     kubernetes_network_config: {
       cni: "none",
       service_ipv4_cidr,
       ...(pod_ipv4_cidr === null ? {} : { pod_ipv4_cidr }),
-      ...(mask === undefined ? {} : { node_cidr_mask: Number(mask) }),
+      ...(mask === null ? {} : { node_cidr_mask: mask }),
     },
     control_plane: {
       mode: "hosted",
       replicas: found.nodes.filter(({ controlPlane }) => controlPlane).length > 1 ? 3 : 1,
       move: { from: "adopted" },
-      adopt: { ...adopt, endpoint_names: endpointNames(found) },
+      adopt: { ...adopt, endpoint_names: sortNames(found).carried },
       ...(Object.keys(carried).length > 0 ? { component_flags: carried } : {}),
     },
   };

@@ -1,9 +1,12 @@
 // What stands against the adoption of a kubeadm cluster, and what adoption would change in it. Pure.
 
-import { addressAt, parseCidr } from "../../../../constructs/spec/cidr.js";
-import { isSupported, parseVersion, pinsOf, supportedVersionsText } from "../../../../constructs/spec/version.js";
+import { addressAt, formatCidr, network, parseCidr } from "../../../../constructs/spec/cidr.js";
+import { parse } from "../../../../constructs/spec/parse.js";
+import { wordProblem } from "../../../../constructs/spec/problem.js";
+import { defaultVersion, isSupported, parseVersion, pinsOf, supportedVersionsText } from "../../../../constructs/spec/version.js";
 import { sortFlags } from "./flags.js";
 import { changedKubeletSettings } from "./kubelet-settings.js";
+import { kubeletNames, sortNames } from "./names.js";
 import { type Component, etcdAddresses, flagsOf, type Survey } from "./survey.js";
 
 export interface Finding {
@@ -27,11 +30,23 @@ const apiFlag = (found: Survey, name: string): readonly string[] => [
   ...new Set(podsOf(found, "kube-apiserver").flatMap(({ flags }) => flags[name] ?? [])),
 ];
 
+/** Kubernetes ignores host bits, which the spec refuses. */
+function rangeOf(text: string | undefined): string | null {
+  const range = parseCidr(text ?? "");
+  return range ? formatCidr(network(range)) : text || null;
+}
+
+export function nodeMaskOf(found: Survey): number | null {
+  const manager = flagsOf(found, "kube-controller-manager");
+  const mask = manager["node-cidr-mask-size"] ?? manager["node-cidr-mask-size-ipv4"];
+  return mask === undefined ? null : Number(mask);
+}
+
 /** The settings that the spec must repeat. */
 export const settingsOf = (found: Survey) => ({
   version: versionsOf(found, "kube-apiserver")[0] ?? null,
-  service_ipv4_cidr: apiFlag(found, "service-cluster-ip-range")[0] ?? null,
-  pod_ipv4_cidr: flagsOf(found, "kube-controller-manager")["cluster-cidr"] ?? null,
+  service_ipv4_cidr: rangeOf(apiFlag(found, "service-cluster-ip-range")[0]),
+  pod_ipv4_cidr: rangeOf(flagsOf(found, "kube-controller-manager")["cluster-cidr"]),
 });
 
 function versionObstacles(found: Survey): readonly Finding[] {
@@ -100,12 +115,42 @@ function storageObstacles(found: Survey): readonly Finding[] {
   ];
 }
 
+function dnsAddressOf(found: Survey): string | null {
+  const services = parseCidr(settingsOf(found).service_ipv4_cidr ?? "");
+  return services && addressAt(services, 10);
+}
+
+/** What the spec would refuse in the cluster's ranges. The machines' network is still to be chosen, so its problems do not count. */
+function rangeObstacles(found: Survey): readonly Finding[] {
+  const { service_ipv4_cidr, pod_ipv4_cidr } = settingsOf(found);
+  const kubernetes_network_config = { service_ipv4_cidr, pod_ipv4_cidr, node_cidr_mask: nodeMaskOf(found) };
+  const sample = { name: "sample", version: defaultVersion, iaas: { preview: {} }, vpc_config: { cidr: "192.0.2.0/24" } };
+  const { problems = [] } = parse({ ...sample, control_plane: { replicas: 1 }, kubernetes_network_config });
+  return problems
+    .filter(({ code, message }) => code !== "cidr.overlap" || (pod_ipv4_cidr !== null && !message.includes("vpc_config")))
+    .map(({ fix: _, ...problem }) => ({
+      code: "network.range",
+      message: `The spec cannot describe the cluster's ranges. ${wordProblem(problem).replace(/\.$/, "")}.`,
+      fix: "Move the workloads with Velero instead.",
+    }));
+}
+
 function networkObstacles(found: Survey): readonly Finding[] {
   const { service_ipv4_cidr: services, pod_ipv4_cidr: pods } = settingsOf(found);
   const domain = found.kubeadm?.dnsDomain ?? "cluster.local";
   const issuers = apiFlag(found, "service-account-issuer");
+  const hasIpv6 = [services, pods, ...kubeletNames(found)].join().includes(":");
+  const dns = dnsAddressOf(found);
+  const inTheWay = [...found.serviceAddresses].filter(([name, address]) => (name === "kube-system/kube-dns") !== (address === dns));
   return [
-    ...when(`${services}${pods}`.includes(":"), "network.ipv6", "The cluster has IPv6 ranges.", "Only IPv4 clusters can be adopted."),
+    ...when(hasIpv6, "network.ipv6", "The cluster has IPv6 ranges or addresses.", "Only IPv4 clusters can be adopted."),
+    ...(hasIpv6 ? [] : rangeObstacles(found)),
+    ...when(
+      dns !== null && inTheWay.length > 0,
+      "network.dns_address",
+      `honest-paas needs the Service kube-system/kube-dns at ${dns}, but ${inTheWay.map((one) => one.join(" is at ")).join(" and ")}.`,
+      "Recreate a Service that is in the way at another address. Give a kube-dns at another address another name.",
+    ),
     ...when(domain !== "cluster.local", "network.domain", `The DNS domain is "${domain}".`, 'Only "cluster.local" is supported.'),
     ...when(
       found.proxyMode === null,
@@ -158,16 +203,30 @@ const usualCorefile = new Set(
 );
 
 export function warnings(found: Survey): readonly Finding[] {
-  const { lost } = sortFlags(found);
+  const { lost, differing } = sortFlags(found);
+  const names = sortNames(found);
+  const unread = found.nodes.filter(({ ready, kubelet }) => ready && kubelet === null).map(({ name }) => name);
   const { barePods, localVolumes, proxyMode, corefile } = found;
-  const services = parseCidr(settingsOf(found).service_ipv4_cidr ?? "");
-  const kubelet = changedKubeletSettings(found.kubelet, services && addressAt(services, 10));
+  const configs = [found.kubelet, ...found.nodes.flatMap(({ kubelet }) => (kubelet ? [kubelet] : []))];
+  const kubelet = [...new Set(configs.flatMap((config) => changedKubeletSettings(config, dnsAddressOf(found))))].sort();
   return [
     ...when(
       lost.length > 0,
       "flags.lost",
       `A hosted control plane cannot take these flags: ${lost.join(", ")}.`,
       "Set their equivalents in the spec (access_config, audit), or do without them.",
+    ),
+    ...when(
+      differing.length > 0,
+      "flags.differ",
+      `These flags are not the same on every control plane node: ${differing.join(", ")}.`,
+      "The spec has one of their values. Check it.",
+    ),
+    ...when(
+      names.lost.length > 0,
+      "names.lost",
+      `The new API server's certificate will lack these names: ${names.lost.join(", ")}.`,
+      "It takes no IPv6 address. Add others that clients use to access.cert_names.",
     ),
     ...when(
       (corefile ?? "").split(/\s+/).some((word) => word !== "" && !usualCorefile.has(word)),
@@ -196,8 +255,14 @@ export function warnings(found: Survey): readonly Finding[] {
     ...when(
       kubelet.length > 0,
       "kubelet.settings",
-      `The kubelets of new node groups will not have these settings of the ConfigMap kubelet-config: ${kubelet.join(", ")}.`,
+      `The kubelets of new node groups will not have these settings of the old ones: ${kubelet.join(", ")}.`,
       'Set those that you need in each node group\'s component_flags, such as "kubelet.max-pods" for maxPods.',
+    ),
+    ...when(
+      unread.length > 0,
+      "kubelet.unread",
+      `The API server cannot reach the kubelets of ${firstFew(unread)}, so their own settings are not known.`,
+      "Compare their configuration files and flags with the ConfigMap kubelet-config.",
     ),
     ...when(
       barePods.length > 0,

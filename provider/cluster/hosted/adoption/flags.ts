@@ -2,16 +2,14 @@
 import { hostedFlagProblems } from "../../../../constructs/spec/rules/hosted-flags.js";
 import type { Component, Survey } from "./survey.js";
 
-const kubeconfigs = ["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig", "bind-address", "leader-elect"];
+const kubeconfigs = ["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig", "bind-address"];
 
-/** What kubeadm sets by default, and flags that findings.ts judges. */
+/** Paths and addresses of the old machines, and flags that findings.ts judges. */
 const ownFlags: Readonly<Record<Component, readonly string[]>> = {
   "kube-apiserver": [
     "advertise-address",
-    "allow-privileged",
     "bind-address",
     "client-ca-file",
-    "enable-bootstrap-token-auth",
     "secure-port",
     "etcd-cafile",
     "etcd-certfile",
@@ -22,14 +20,9 @@ const ownFlags: Readonly<Record<Component, readonly string[]>> = {
     "kubelet-client-certificate",
     "kubelet-client-key",
     "kubelet-certificate-authority",
-    "kubelet-preferred-address-types",
     "proxy-client-cert-file",
     "proxy-client-key-file",
-    "requestheader-allowed-names",
     "requestheader-client-ca-file",
-    "requestheader-extra-headers-prefix",
-    "requestheader-group-headers",
-    "requestheader-username-headers",
     "service-account-issuer",
     "service-account-key-file",
     "service-account-signing-key-file",
@@ -40,17 +33,14 @@ const ownFlags: Readonly<Record<Component, readonly string[]>> = {
   ],
   "kube-controller-manager": [
     ...kubeconfigs,
-    "allocate-node-cidrs",
     "client-ca-file",
     "cluster-cidr",
-    "cluster-name",
     "cluster-signing-cert-file",
     "cluster-signing-key-file",
     "requestheader-client-ca-file",
     "root-ca-file",
     "service-account-private-key-file",
     "service-cluster-ip-range",
-    "use-service-account-credentials",
     "node-cidr-mask-size",
     "node-cidr-mask-size-ipv4",
   ],
@@ -75,7 +65,24 @@ const ownFlags: Readonly<Record<Component, readonly string[]>> = {
   ],
 };
 
+/** What kubeadm sets, and defaults of the components that Kubespray spells out. */
 const defaults: Readonly<Record<string, string>> = {
+  "kube-apiserver.allow-privileged": "true",
+  "kube-apiserver.enable-bootstrap-token-auth": "true",
+  "kube-apiserver.endpoint-reconciler-type": "lease",
+  "kube-apiserver.kubelet-preferred-address-types": "InternalIP,ExternalIP,Hostname",
+  "kube-apiserver.requestheader-allowed-names": "front-proxy-client",
+  "kube-apiserver.requestheader-extra-headers-prefix": "X-Remote-Extra-",
+  "kube-apiserver.requestheader-group-headers": "X-Remote-Group",
+  "kube-apiserver.requestheader-username-headers": "X-Remote-User",
+  "kube-apiserver.service-account-lookup": "true",
+  "kube-apiserver.storage-backend": "etcd3",
+  "kube-controller-manager.allocate-node-cidrs": "true",
+  "kube-controller-manager.cluster-name": "kubernetes",
+  "kube-controller-manager.leader-elect": "true",
+  "kube-controller-manager.use-service-account-credentials": "true",
+  "kube-scheduler.leader-elect": "true",
+  "etcd.metrics": "basic",
   "kube-apiserver.authorization-mode": "Node,RBAC",
   "kube-apiserver.enable-admission-plugins": "NodeRestriction",
   "kube-controller-manager.controllers": "*,bootstrapsigner,tokencleaner",
@@ -90,7 +97,13 @@ export interface SortedFlags {
   readonly carried: Readonly<Record<string, string>>;
   /** Names only: a value may be a secret. */
   readonly lost: readonly string[];
+  /** Carried flags that are not the same on every node. */
+  readonly differing: readonly string[];
 }
+
+/** Ansible writes booleans as True and False. An empty flag, such as kind's runtime-config, sets nothing. */
+const isDefault = (key: string, value: string): boolean =>
+  value === "" || defaults[key] === value.replace(/^(True|False)$/, (word) => word.toLowerCase());
 
 export function sortFlags({ staticPods }: Survey): SortedFlags {
   const given = staticPods.flatMap(({ component, flags }) =>
@@ -98,7 +111,14 @@ export function sortFlags({ staticPods }: Survey): SortedFlags {
       ownFlags[component].includes(name) ? [] : [[`${component}.${name}`, value] as const],
     ),
   );
-  const added = [...new Map(given.filter(([key, value]) => defaults[key] !== value))];
+  const added = [...new Map(given.filter(([key, value]) => !isDefault(key, value)))];
   const isAllowed = ([key, value]: readonly [string, string]): boolean => hostedFlagProblems({ [key]: value }, []).length === 0;
-  return { carried: Object.fromEntries(added.filter(isAllowed)), lost: added.filter((flag) => !isAllowed(flag)).map(([key]) => key) };
+  const differs = ([key, value]: readonly [string, string]): boolean =>
+    staticPods.some(({ component, flags }) => key.startsWith(`${component}.`) && flags[key.slice(component.length + 1)] !== value);
+  const carried = added.filter(isAllowed);
+  return {
+    carried: Object.fromEntries(carried),
+    lost: added.filter((flag) => !isAllowed(flag)).map(([key]) => key),
+    differing: carried.filter(differs).map(([key]) => key),
+  };
 }

@@ -1,18 +1,11 @@
 // The settings of a kubeadm cluster's kubelets that the kubelets of new node groups would not have.
 import { isRecord } from "../../../base/json.js";
+// What /configz of a kubelet 1.36 shows without settings. A setting that another version adds is reported, not missed.
+import defaults from "./kubelet-defaults.json" with { type: "json" };
 
 /** New nodes set these for their own machine, or findings.ts judges them. */
 const ownSettings =
-  /^(apiVersion|kind|cgroupDriver|clusterDomain|containerRuntimeEndpoint|failCgroupV1|failSwapOn|resolvConf|rotateCertificates|serverTLSBootstrap|staticPodPath|authentication\.x509\.clientCAFile)$/;
-
-/** What kubeadm writes by default. */
-const defaults: Readonly<Record<string, unknown>> = {
-  "authentication.anonymous.enabled": false,
-  "authentication.webhook.enabled": true,
-  "authorization.mode": "Webhook",
-  healthzBindAddress: "127.0.0.1",
-  healthzPort: 10248,
-};
+  /^(apiVersion|kind|cgroupDriver|clusterDomain|containerRuntimeEndpoint|failCgroupV1|failSwapOn|providerID|resolvConf|tlsCertFile|tlsPrivateKeyFile|rotateCertificates|serverTLSBootstrap|staticPodPath|authentication\.x509\.clientCAFile)$/;
 
 /** kubeadm prints every duration and logging option, with zero for those that are not set. */
 const isUnset = (path: string, value: unknown): boolean =>

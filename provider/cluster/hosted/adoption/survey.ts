@@ -1,4 +1,5 @@
 // Reads how a kubeadm cluster is set up. The flags come from the static pods, because kubeadm's ConfigMap misses edits of the manifests.
+import { inParallel } from "../../../base/parallel.js";
 import { charactersOf, readDocuments } from "../../../base/yaml/read.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
 import { specAs, statusAs } from "../../../clients/kube/kinds.js";
@@ -25,6 +26,8 @@ export interface SurveyedNode {
   readonly ready: boolean;
   readonly version: string;
   readonly addresses: readonly string[];
+  /** The configuration that its kubelet runs with, flags included; null if the API server cannot reach it. */
+  readonly kubelet: Readonly<Record<string, unknown>> | null;
 }
 
 export interface Survey {
@@ -41,6 +44,8 @@ export interface Survey {
   readonly proxyMode: string | null;
   /** The KubeletConfiguration that kubeadm gives every node. */
   readonly kubelet: Readonly<Record<string, unknown>>;
+  /** The cluster IP of each Service, by "namespace/name". */
+  readonly serviceAddresses: ReadonlyMap<string, string>;
   /** "namespace/name" of pods that no controller would recreate. */
   readonly barePods: readonly string[];
   /** PersistentVolumes whose data is on one node. */
@@ -77,7 +82,16 @@ function staticPod(pod: KubeObject): readonly StaticPod[] {
   return [{ component, node: specAs("Pod", pod).nodeName ?? "", ready: isReady(pod), version: versionIn(image), flags }];
 }
 
-const surveyedNode = (node: KubeObject): SurveyedNode => ({
+/** Kubespray, patches and flags configure each kubelet by itself, so kubeadm's ConfigMap does not show what it runs with. */
+async function kubeletOf(client: KubeClient, node: KubeObject, call: CallOptions): Promise<SurveyedNode["kubelet"]> {
+  if (!isReady(node)) return null;
+  const answer = await client.raw(`/api/v1/nodes/${node.metadata.name}/proxy/configz`, { ...call, timeoutMs: 5_000 });
+  const config = answer.ok ? document(answer.value)?.kubeletconfig : undefined;
+  return config === undefined ? null : record(config);
+}
+
+const surveyedNode = (node: KubeObject, kubelet: SurveyedNode["kubelet"]): SurveyedNode => ({
+  kubelet,
   name: node.metadata.name,
   controlPlane: isControlPlane(node),
   ready: isReady(node),
@@ -85,15 +99,16 @@ const surveyedNode = (node: KubeObject): SurveyedNode => ({
   addresses: (statusAs("Node", node).addresses ?? []).flatMap(({ type, address }) => (type === "InternalIP" ? address : [])),
 });
 
-/** null if the ConfigMap or its key is missing, or is not YAML. */
-function document(object: KubeObject | undefined, key: string): Readonly<Record<string, unknown>> | null {
-  const text = string(record(object?.data)[key]);
+/** null if the text is missing, or is not YAML. */
+function document(text: string | null): Readonly<Record<string, unknown>> | null {
   try {
     return text === null ? null : record(readDocuments(text, charactersOf("manifest"))[0]?.value);
   } catch {
     return null;
   }
 }
+
+const documentIn = (object: KubeObject | undefined, key: string) => document(string(record(object?.data)[key]));
 
 const isBare = ({ metadata, status }: KubeObject): boolean =>
   (metadata.ownerReferences ?? []).length === 0 && !["Succeeded", "Failed"].includes(String(record(status).phase));
@@ -106,6 +121,8 @@ export async function survey(client: KubeClient, call: CallOptions): Promise<Out
   if (!pods.ok) return pods;
   const volumes = await client.list("v1", "PersistentVolume", slow);
   if (!volumes.ok) return volumes;
+  const services = await client.list("v1", "Service", slow);
+  if (!services.ok) return services;
   const jwks = await client.raw("/openid/v1/jwks", call);
   const maps = new Map<string, KubeObject | undefined>();
   for (const name of ["kubeadm-config", "kubelet-config", "kube-proxy", "coredns", markerKey.name]) {
@@ -113,8 +130,8 @@ export async function survey(client: KubeClient, call: CallOptions): Promise<Out
     if (!found.ok) return found;
     maps.set(name, found.value);
   }
-  const cluster = document(maps.get("kubeadm-config"), "ClusterConfiguration");
-  const proxy = document(maps.get("kube-proxy"), "config.conf");
+  const cluster = documentIn(maps.get("kubeadm-config"), "ClusterConfiguration");
+  const proxy = documentIn(maps.get("kube-proxy"), "config.conf");
   return ok({
     kubeadm: cluster && {
       endpoint: string(cluster.controlPlaneEndpoint),
@@ -122,13 +139,16 @@ export async function survey(client: KubeClient, call: CallOptions): Promise<Out
       dnsDomain: string(record(cluster.networking).dnsDomain) ?? "cluster.local",
     },
     managedBy: markerFrom(maps.get(markerKey.name)).uid,
-    nodes: nodes.value.map(surveyedNode),
+    nodes: await inParallel(nodes.value, 32, async (node) => surveyedNode(node, await kubeletOf(client, node, call))),
     staticPods: pods.value.flatMap(staticPod),
     // An API server whose issuer is not an HTTPS URL serves no keys.
     tokenKeys: jwks.ok ? list(record(JSON.parse(jwks.value)).keys).map((key) => String(record(key).kid)) : [],
     corefile: string(record(maps.get("coredns")?.data).Corefile),
     proxyMode: proxy && (string(proxy.mode) ?? "iptables"),
-    kubelet: document(maps.get("kubelet-config"), "kubelet") ?? {},
+    kubelet: documentIn(maps.get("kubelet-config"), "kubelet") ?? {},
+    serviceAddresses: new Map(
+      services.value.map(({ metadata, spec }) => [`${metadata.namespace}/${metadata.name}`, String(record(spec).clusterIP)]),
+    ),
     barePods: pods.value.filter(isBare).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
     localVolumes: volumes.value.filter(({ spec }) => record(spec).local || record(spec).hostPath).map(({ metadata }) => metadata.name),
   });
