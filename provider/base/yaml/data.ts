@@ -8,6 +8,8 @@ import { type SyntaxTree, tooDeep, yamlLimits } from "./syntax.js";
 
 export interface DataRules {
   readonly dialect: Dialect;
+  /** Whether numbers and booleans without a tag stay as they were typed. @default false */
+  readonly asTyped?: boolean;
   /** Otherwise the last value of a repeated key counts. */
   readonly uniqueKeys: boolean;
   /** Called with the characters that an alias stands for. It throws to stop the conversion. */
@@ -29,8 +31,8 @@ const standardTag = "tag:yaml.org,2002:";
 const fitsTag: Readonly<Record<string, (value: Plain) => boolean>> = {
   [`${standardTag}null`]: (value) => value === null,
   [`${standardTag}bool`]: (value) => typeof value === "boolean",
-  [`${standardTag}int`]: Number.isInteger,
-  [`${standardTag}float`]: (value) => typeof value === "number",
+  [`${standardTag}int`]: (value) => typeof value === "bigint" || Number.isInteger(value),
+  [`${standardTag}float`]: (value) => typeof value === "number" || typeof value === "bigint",
 };
 
 const isPlain = (node: Scalar): boolean => node.tag === undefined && (node.type === "PLAIN" || node.type === undefined);
@@ -93,13 +95,18 @@ class Conversion {
 
   private scalar(node: Scalar.Parsed): Plain {
     const text = String(node.value);
-    if (isPlain(node)) return this.rules.dialect.value(text);
+    if (isPlain(node)) return this.plain(text);
     if (node.tag === `${standardTag}binary`) return this.binary(node, text.replace(/\s/g, ""));
     const fits = node.tag?.startsWith(standardTag) ? fitsTag[node.tag] : undefined;
     if (!fits) return text;
     const value = this.rules.dialect.value(text);
     if (!fits(value)) throw this.problem(node, `has a value that does not fit its tag ${node.tag?.replace(standardTag, "!!")}`);
     return value;
+  }
+
+  private plain(text: string): Plain {
+    const value = this.rules.dialect.value(text);
+    return this.rules.asTyped && value !== null ? text : value;
   }
 
   private binary(node: ParsedNode, base64: string): string {

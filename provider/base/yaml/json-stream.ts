@@ -1,4 +1,5 @@
 // JSON objects in a row, as `jq -c` prints them. kubectl reads them, although they are not YAML.
+import { parseExactJson } from "../exact-json.js";
 import { tooDeep, yamlLimits } from "./syntax.js";
 
 /** Where the string that starts at `start` has its closing quote. */
@@ -28,7 +29,7 @@ export function jsonObjects(text: string): readonly { readonly line: number; rea
     depth -= 1;
     if (depth > 0) continue;
     try {
-      found.push({ line: start.line, value: JSON.parse(text.slice(start.at, at + 1)) });
+      found.push({ line: start.line, value: parseExactJson(text.slice(start.at, at + 1)) });
     } catch {
       return undefined;
     }

@@ -1,4 +1,5 @@
 // The one reader of YAML and JSON that users write: docs/reference/yaml.md.
+
 import { CST } from "yaml";
 import { decodeText } from "../encoding.js";
 import { fileLimits, readNamedInput } from "../read-input.js";
@@ -8,6 +9,7 @@ import { InvalidDocument } from "./error.js";
 import { jsonObjects } from "./json-stream.js";
 import { coreDialect, kubectlDialect } from "./scalars.js";
 import { lenientLexer, type SyntaxTree, syntaxTrees } from "./syntax.js";
+import { type IsText, withTextFields } from "./text-fields.js";
 
 export interface ReadDocument {
   /** Where it starts. */
@@ -39,10 +41,12 @@ function normalized(text: string): string {
 }
 
 /** Leaves out the empty ones. */
-function yamlDocuments(text: string, rulesOf: (tree: SyntaxTree) => DataRules): readonly ReadDocument[] {
+function yamlDocuments(text: string, rulesOf: (tree: SyntaxTree) => DataRules, isText?: IsText): readonly ReadDocument[] {
   const found: ReadDocument[] = [];
   for (const tree of syntaxTrees(text)) {
-    const value = dataOf(tree, rulesOf(tree));
+    const rules = rulesOf(tree);
+    const data = dataOf(tree, rules);
+    const value = isText ? withTextFields(data, dataOf(tree, { ...rules, asTyped: true, onAlias: () => undefined }), isText) : data;
     if (value !== null) found.push({ line: tree.lineOf(tree.document.contents?.range[0] ?? 0), value });
   }
   return found;
@@ -52,10 +56,13 @@ function yamlDocuments(text: string, rulesOf: (tree: SyntaxTree) => DataRules): 
  * The documents of a manifest or a values file, as kubectl and Helm read them. Aliases may expand the text to `most` characters.
  * @throws InvalidDocument
  */
-export function readDocuments(given: string, most: number): readonly ReadDocument[] {
+export function readDocuments(given: string, most: number, isText?: IsText): readonly ReadDocument[] {
   const text = normalized(given);
   const onAlias = aliasBudget(text, most);
-  return jsonObjects(text) ?? yamlDocuments(text, () => ({ dialect: kubectlDialect, uniqueKeys: false, onAlias }));
+  const objects = jsonObjects(text);
+  // Only the YAML parser keeps a number's spelling, and it reads one JSON object too.
+  if (objects && !(isText && objects.length === 1)) return objects;
+  return yamlDocuments(text, () => ({ dialect: kubectlDialect, uniqueKeys: false, onAlias }), isText);
 }
 
 /**
@@ -72,15 +79,20 @@ export function readFirstDocument(text: string, most: number): { readonly root: 
  * The one document of a file that only honest-paas reads, or null if it is empty. `where` names the file in errors.
  * @throws UserError
  */
-export function readSettings(given: string, where: string, most: number): unknown {
+export function readSettings(given: string, where: string, most: number, isText?: IsText): unknown {
   try {
     const text = normalized(given);
     const onAlias = aliasBudget(text, most);
-    const [first, second] = yamlDocuments(text, ({ document }) => ({
+    const rulesOf = ({ document }: SyntaxTree): DataRules => ({
       dialect: document.directives.yaml.version === "1.1" ? kubectlDialect : coreDialect,
       uniqueKeys: true,
       onAlias,
-    }));
+    });
+    const [first, second] = yamlDocuments(
+      text,
+      rulesOf,
+      (path, value, typed) => typeof value === "bigint" || isText?.(path, value, typed) === true,
+    );
     if (second) throw new InvalidDocument(`line ${second.line} starts a second document. Remove the "---" before it, or use two files`);
     return first ? first.value : null;
   } catch (cause) {

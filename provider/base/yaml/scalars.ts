@@ -1,7 +1,10 @@
 // What a scalar without quotes means, as a value and as a key.
+import { isSafeNumber } from "lossless-json";
 import { isScalar, type ScalarTag, Schema } from "yaml";
+import { exactInteger } from "../exact-json.js";
 
-export type Plain = string | number | boolean | null;
+/** A bigint is an integer that a number would round. */
+export type Plain = string | number | bigint | boolean | null;
 
 export interface Dialect {
   readonly value: (text: string) => Plain;
@@ -53,8 +56,9 @@ export const kubectlDialect: Dialect = {
   value(text) {
     const word = words.get(text);
     if (word !== undefined) return word;
-    const integer = goInteger(text);
-    return integer === undefined ? (goFloat(text) ?? text) : Number(integer);
+    // kubectl rounds what exceeds 64 bits. Here the API server gets the digits, and decides.
+    const integer = goInteger(text) ?? (/^-?[1-9]\d{18,99}$/.test(text) ? BigInt(text) : undefined);
+    return integer === undefined ? (goFloat(text) ?? text) : exactInteger(integer);
   },
   key(text) {
     const word = words.get(text);
@@ -67,12 +71,19 @@ export const kubectlDialect: Dialect = {
 
 const coreTags = new Schema({ schema: "core" }).tags.filter((tag): tag is ScalarTag => tag.test !== undefined);
 
-/** YAML 1.2, for the files that only honest-paas reads: a zone or a project may be called "no". Keys stay as typed. */
+const isExact = (text: string, value: number): boolean =>
+  /^0[xo]/.test(text) ? Number.isSafeInteger(value) : Number.isFinite(value) && isSafeNumber(text.replace(/^\+/, ""));
+
+/**
+ * YAML 1.2, for the files that only honest-paas reads: a zone or a project may be called "no". Keys stay as typed, and so does a number
+ * that would be rounded.
+ */
 export const coreDialect: Dialect = {
   value(text) {
     const tag = coreTags.find(({ test }) => test?.test(text));
     const resolved = tag ? tag.resolve(text, () => undefined, {}) : text;
-    return (isScalar(resolved) ? resolved.value : resolved) as Plain;
+    const value = (isScalar(resolved) ? resolved.value : resolved) as Plain;
+    return typeof value === "number" && !isExact(text, value) ? text : value;
   },
   key: (text) => text,
   mergeOverrides: false,

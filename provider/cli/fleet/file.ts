@@ -1,10 +1,12 @@
 // The fleet file: the stacks of shards and of clusters, and the rules of a rollout.
+
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { toMilliseconds } from "../../../constructs/spec/duration.js";
 import { isRecord } from "../../base/json.js";
 import { UserError } from "../../base/user-error.js";
 import { charactersOf, readSettings, readYamlFile } from "../../base/yaml/read.js";
+import type { IsText } from "../../base/yaml/text-fields.js";
 import { defaultRolloutPolicy, type RolloutPolicy } from "../../fleet/waves.js";
 import { containsStack, stackFolder } from "../../terraform/runner/state.js";
 import { type Flag, type FlagValues, first, type Io } from "../command.js";
@@ -44,8 +46,8 @@ const listOf = (value: unknown): readonly unknown[] =>
   value === undefined || value === null ? [] : Array.isArray(value) ? value : [value];
 
 function pathIn(value: unknown, where: string, root: string): string {
-  if ((typeof value !== "string" && typeof value !== "number") || value === "") throw invalid(where, value, "a path");
-  return resolve(root, String(value));
+  if (typeof value !== "string" || value === "") throw invalid(where, value, "a path");
+  return resolve(root, value);
 }
 
 const isStackFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true && containsStack(path);
@@ -77,11 +79,9 @@ function stacksOf(entry: unknown, where: string, root: string): readonly FleetSt
     if (!existsSync(path)) throw invalid(`${where}.var_files[${index}]`, file, "an existing file, relative to the fleet file");
     return `-var-file=${path}`;
   });
-  const assignments = Object.entries(fields(vars, `${where}.vars`)).map(([name, value]) => {
-    // YAML has already turned 1.30 into 1.3
-    if (typeof value === "number" && !Number.isSafeInteger(value)) throw invalid(`${where}.vars.${name}`, value, "this number in quotes");
-    return `-var=${name}=${typeof value === "string" ? value : JSON.stringify(value).replace(/([$%])\{/g, "$1$1{")}`;
-  });
+  const assignments = Object.entries(fields(vars, `${where}.vars`)).map(
+    ([name, value]) => `-var=${name}=${typeof value === "string" ? value : JSON.stringify(value).replace(/([$%])\{/g, "$1$1{")}`,
+  );
   return foldersOf(stack, isRecord(entry) ? `${where}.stack` : where, root).map((path) => ({
     name: relative(root, path) || ".",
     // without symlinks, as the kernel reports the working directory of a running Terraform
@@ -113,11 +113,15 @@ function policyOf(value: unknown, where: string): RolloutPolicy {
   };
 }
 
+/** A folder may be called 007. A variable such as 1.30 goes to Terraform as text, which converts it if the variable is a number. */
+const isText: IsText = (path, value, typed) =>
+  path.includes("vars") ? typeof value === "number" && String(value) !== typed : path[0] !== "rollout" && path.at(-1) !== "canary";
+
 export function readFleet(flags: FlagValues, { cwd }: Pick<Io, "cwd">): Fleet {
   const file = first(flags, "fleet") ?? defaultFile;
   const path = resolve(cwd, file);
   if (!existsSync(path)) throw new UserError(`Fleet file ${path} does not exist. Pass --fleet FILE; docs/guides/shards.md has the format.`);
-  const data = readSettings(readYamlFile(path, "fleet", file), file, charactersOf("fleet"));
+  const data = readSettings(readYamlFile(path, "fleet", file), file, charactersOf("fleet"), isText);
   const { shards, clusters, rollout } = fields(data, file, ["shards", "clusters", "rollout"]);
   const root = dirname(path);
   const stacks = listOf(clusters).flatMap((entry, index) => stacksOf(entry, `${file}: clusters[${index}]`, root));

@@ -1,4 +1,5 @@
 // The entry of the service's bundle: what `serve` and its subcommands do.
+
 import { once } from "node:events";
 import { join, resolve } from "node:path";
 import { tryLock } from "../../base/lock.js";
@@ -14,6 +15,7 @@ import { startService } from "../../service/server/start.js";
 import { isUnavailable, openDatabase } from "../../service/store/database.js";
 import { parseDeclaration } from "../../service/tenancy/declaration.js";
 import { createAccountKey, declare, revokeKey } from "../../service/tenancy/operator.js";
+import { listWarnings, typeWarnings } from "../../service/tenancy/price-warnings.js";
 import { type FlagValues, has, type Io } from "../command.js";
 import { withEngineHost } from "../demo/engine-host.js";
 import { hostOf } from "../demo/host.js";
@@ -102,8 +104,18 @@ async function migrate(flags: FlagValues, io: Io): Promise<void> {
 async function apply(flags: FlagValues, io: Io): Promise<void> {
   const file = required(flags, "file");
   const declaration = parseDeclaration(readYamlFile(resolve(io.cwd, file), "service", file), file);
+  const { billing, organizations = {} } = declaration;
+  const declared = Object.values(organizations).flatMap(({ projects }) => Object.values(projects));
+  const warn = (warnings: readonly string[]): void => {
+    for (const warning of warnings) io.say(`warning: ${file}: ${warning}`);
+  };
+  if (billing) warn([...listWarnings(billing), ...typeWarnings(billing, declared)]);
   await withStore(flags, io, async ({ db, vault }) => {
     for (const [path, id] of await declare(db, vault, declaration, io.env)) io.out(`${path} ${id}\n`);
+    if (!billing || declared.length > 0) return;
+    // A file of prices alone applies to the stored projects.
+    const stored = (await db.selectFrom("projects").select("settings").execute()).map(({ settings }) => settings);
+    warn(typeWarnings(billing, stored));
   });
 }
 

@@ -1,5 +1,7 @@
 // A Kubernetes API client with typed results, one identity and no cache. Every call has a timeout.
 
+import { exactJson } from "../../base/exact-json.js";
+import { yamlSafeJson } from "../../base/json-text.js";
 import { type Access, type IssueClient, providerIdentity } from "./access.js";
 import { fieldManager, type KubeObject, type ObjectKey } from "./object.js";
 import { type Cause, type Failure, failed, isNotFound, type Outcome, ok } from "./outcome.js";
@@ -108,7 +110,8 @@ export function clientOver(transport: Transport, endpoint: string): KubeClient {
   const write = async (method: "PUT" | "PATCH", key: ObjectKey, query: string, contentType: string, body: unknown, call?: CallOptions) => {
     const path = await at(key, call);
     if (!path.ok) return path;
-    return json<KubeObject>({ method, path: `${path.value}${query}`, contentType, body: JSON.stringify(body) }, call);
+    // The server reads an apply as YAML.
+    return json<KubeObject>({ method, path: `${path.value}${query}`, contentType, body: yamlSafeJson(exactJson(body)) }, call);
   };
   const key = (object: KubeObject): ObjectKey => ({ ...object.metadata, apiVersion: object.apiVersion, kind: object.kind });
 
@@ -142,7 +145,7 @@ export function clientOver(transport: Transport, endpoint: string): KubeClient {
       const resource = await resolve(object.apiVersion, object.kind, call);
       if (!resource.ok) return resource;
       const path = collectionPath(resource.value, object.apiVersion, object.metadata.namespace);
-      return json({ method: "POST", path: `${path}?fieldManager=${fieldManager}`, body: JSON.stringify(object) }, call);
+      return json({ method: "POST", path: `${path}?fieldManager=${fieldManager}`, body: exactJson(object) }, call);
     },
     replace: (object, call) => write("PUT", key(object), `?fieldManager=${fieldManager}`, "application/json", object, call),
     patch: (wanted, patch, call) =>
@@ -164,7 +167,7 @@ export function clientOver(transport: Transport, endpoint: string): KubeClient {
     async post(wanted, subresource, body, call) {
       const path = await at(wanted, call);
       if (!path.ok) return path;
-      return json({ method: "POST", path: `${path.value}/${subresource}`, body: JSON.stringify(body) }, call);
+      return json({ method: "POST", path: `${path.value}/${subresource}`, body: exactJson(body) }, call);
     },
     async raw(path, call) {
       const answer = await send({ method: "GET", path }, call);

@@ -1,7 +1,9 @@
 // Edits YAML or JSON as text. kubectl reads YAML 1.1, so parsing and printing a whole file would change values ("off", 0755) and
 // drop comments. Bytes outside an edit stay, and each edit is verified by parsing its result.
+
 import { isDeepStrictEqual } from "node:util";
 import { isCollection, isMap, isNode, isPair, isScalar, isSeq, type YAMLMap, type YAMLSeq } from "yaml";
+import { exactJson, parseExactJson } from "../../base/exact-json.js";
 import { yamlSafeJson } from "../../base/json-text.js";
 import { UserError } from "../../base/user-error.js";
 import { InvalidDocument } from "../../base/yaml/error.js";
@@ -31,7 +33,7 @@ export function parseYaml(text: string): ParsedYaml {
   try {
     const { root, data } = readFirstDocument(text, charactersOf("kubeconfig"));
     // An alias becomes a copy, so that an edit changes one place.
-    return { text, root, data: JSON.parse(JSON.stringify(data)) };
+    return { text, root, data: parseExactJson(exactJson(data)) };
   } catch (cause) {
     throw cause instanceof InvalidDocument ? new UserError(`${cause.message}. Correct that line.`) : cause;
   }

@@ -1,5 +1,6 @@
 // Turns rendered objects into those that are applied.
 
+import { exactJson, parseExactJson } from "../../base/exact-json.js";
 import type { Json } from "../../base/json.js";
 import { isRecord } from "../../base/json.js";
 import type { Rendered } from "../../clients/helm/render.js";
@@ -45,7 +46,7 @@ function withoutPlaceholders(object: KubeObject): KubeObject {
   if (object.kind === "ClusterRole" && object.aggregationRule) return aggregated;
   if (!isCrd(object) && !/^(APIService|(Mutating|Validating)WebhookConfiguration)$/.test(object.kind)) return object;
   const isEmpty = (key: string, value: unknown): boolean => key === "caBundle" && ["", "Cg==", null].includes(value as string);
-  return JSON.parse(JSON.stringify(object, (key, value: unknown) => (isEmpty(key, value) ? undefined : value))) as KubeObject;
+  return parseExactJson(exactJson(object, (key, value: unknown) => (isEmpty(key, value) ? undefined : value))) as KubeObject;
 }
 
 /** @throws AddonFailed */
@@ -67,7 +68,7 @@ export function withoutRepeats(objects: readonly KubeObject[]): readonly KubeObj
   const seen = new Map<string, KubeObject>();
   for (const object of objects) {
     const earlier = seen.get(identityOf(keyOf(object)));
-    if (earlier && JSON.stringify(earlier) !== JSON.stringify(object))
+    if (earlier && exactJson(earlier) !== exactJson(object))
       throw new AddonFailed("invalid", `${describeKey(keyOf(object))} is defined twice, with different content. Remove one of them.`);
     seen.set(identityOf(keyOf(object)), object);
   }

@@ -1,7 +1,9 @@
 // What was applied for an addon, kept in its cluster: a small record, and the rendered objects, gzipped, in as many Secrets as they need.
 // An interrupted apply resumes from them, so keys that a chart generated stay the same.
+
 import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { exactJson, parseExactJson } from "../../base/exact-json.js";
 import type { Rendered } from "../../clients/helm/render.js";
 import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
 import { dataOf } from "../../clients/kube/kinds.js";
@@ -58,7 +60,7 @@ const bytesOf = (object: KubeObject | undefined): Buffer => Buffer.from(dataOf(o
 /** Undefined if the data is missing or damaged. The next apply then writes it again. */
 function unpacked<T>(data: Buffer): T | undefined {
   try {
-    return JSON.parse(gunzipSync(data).toString()) as T;
+    return parseExactJson(gunzipSync(data).toString()) as T;
   } catch {
     return undefined;
   }
@@ -86,7 +88,7 @@ export async function writeRendering(
   rendered: Rendered,
   call: CallOptions,
 ): Promise<Outcome<AddonRecord["rendering"]>> {
-  const data = gzipSync(JSON.stringify(rendered));
+  const data = gzipSync(exactJson(rendered));
   const id = createHash("sha256").update(data).digest("hex").slice(0, 8);
   const parts = Math.ceil(data.length / partBytes);
   for (let part = 0; part < parts; part++) {

@@ -26,8 +26,8 @@ function parseStart(value: unknown, where: string): number {
 }
 
 function parsePrice(value: unknown, where: string): Decimal {
-  // String(0.0000001) has an exponent
-  const text = typeof value === "number" && Number(value.toFixed(pricePlaces)) === value ? value.toFixed(pricePlaces) : value;
+  // String(0.0000001) has an exponent, and toFixed shows the binary error of a large number.
+  const text = typeof value === "number" ? value.toLocaleString("en-US", { useGrouping: false, maximumSignificantDigits: 21 }) : value;
   const price = typeof text === "string" ? parseDecimal(text, pricePlaces) : undefined;
   if (price === undefined || price < 0n) {
     throw invalid(where, `a decimal number of 0 or more with at most ${pricePlaces} places, such as "0.012"`, value);

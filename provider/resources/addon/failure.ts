@@ -31,12 +31,23 @@ const shortestSecret = 4;
 const leavesOf = (value: unknown): readonly string[] =>
   typeof value === "object" ? Object.values(value ?? {}).flatMap(leavesOf) : typeof value === "boolean" ? [] : [String(value)];
 
+/** A number may show as it was typed, or as Helm reads it. */
+async function readingsOf(text: string): Promise<readonly unknown[]> {
+  const { parseValues } = await import("../../clients/helm/values.js");
+  return [false, true].map((asTyped) => {
+    try {
+      return parseValues(text, (_, value) => asTyped && typeof value !== "boolean");
+    } catch {
+      // Such values reach no other program, and the parser's error does not quote them.
+      return null;
+    }
+  });
+}
+
 /** A function that hides the addon's secrets in a text, also where they are quoted or in base64. */
 export async function redactor(value: Addon): Promise<(message: string) => string> {
   const given = known(value.sensitive_values);
-  // Values that cannot be parsed reach no other program, and the parser's error does not quote them.
-  const values = given && (await import("../../clients/helm/values.js").then(({ parseValues }) => parseValues(given)).catch(() => null));
-  const forms = leavesOf([values || null, decodeAddon(value).chart?.password ?? null])
+  const forms = leavesOf([given ? await readingsOf(given) : null, decodeAddon(value).chart?.password ?? null])
     .filter((secret) => secret.length >= shortestSecret)
     .flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), Buffer.from(secret).toString("base64"), ...secret.split("\n")])
     .filter((form) => form.length >= shortestSecret)

@@ -3,6 +3,7 @@
 import { InvalidDocument } from "../../base/yaml/error.js";
 import { mergeValues, parseValues, type Values } from "../../clients/helm/values.js";
 import { placeObjects } from "../../clients/kube/discovery.js";
+import { isBuiltInText } from "../../cluster/addons/catalogue/manifest.js";
 import { describeChanges } from "../../cluster/addons/changes.js";
 import type { Rendering } from "../../cluster/addons/install.js";
 import { AddonFailed } from "../../cluster/addons/operation.js";
@@ -13,16 +14,20 @@ import { type RenderInput, renderAddon } from "../../cluster/addons/render.js";
 import { type Diagnostic, warning } from "../../terraform/framework/diagnostic.js";
 import { chartOf, type Desired } from "./desired.js";
 
-function valuesIn(text: string, attribute: string): Values {
+function valuesIn(text: string, attribute: string, source: Desired["source"]): Values {
   try {
-    return parseValues(text);
+    return parseValues(text, source.kind === "built-in" ? isBuiltInText : undefined);
   } catch (cause) {
     throw cause instanceof InvalidDocument ? new AddonFailed("invalid", `In ${attribute}, ${cause.message}. Use YAML or JSON.`) : cause;
   }
 }
 
-export const valuesOf = ({ catalogue, values, sensitiveValues }: Desired): Values =>
-  mergeValues(catalogue?.values ?? {}, valuesIn(values, "configuration_values"), valuesIn(sensitiveValues, "sensitive_values"));
+export const valuesOf = ({ catalogue, source, values, sensitiveValues }: Desired): Values =>
+  mergeValues(
+    catalogue?.values ?? {},
+    valuesIn(values, "configuration_values", source),
+    valuesIn(sensitiveValues, "sensitive_values", source),
+  );
 
 /** @throws UserError */
 export async function render(

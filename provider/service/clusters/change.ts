@@ -1,10 +1,12 @@
 // All that a request can write, inside its transaction.
+
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { sql, type Updateable } from "kysely";
 import { retagUsage } from "../billing/intervals.js";
 import { addressOf } from "../core/configuration.js";
 import { Refusal } from "../core/errors.js";
+import { checkComposed } from "../core/json.js";
 import { type Config, isBusy, type Kind, kindNames, type Resource, type Tags, type Update } from "../core/model.js";
 import { newSlug } from "../core/names.js";
 import type { Database } from "../store/database.js";
@@ -83,6 +85,7 @@ export class Change extends Scope {
   private async insert(id: string, clusterId: string, slug: string, { kind, name, config, tags }: NewResource): Promise<Resource> {
     const runs = addressOf({ kind, name, slug }) !== null;
     if (runs) this.touched.add(clusterId);
+    checkComposed(config.spec, "spec", this.project.settings);
     const text = JSON.stringify(config);
     return this.db
       .insertInto("resources")
@@ -135,6 +138,7 @@ export class Change extends Scope {
   /** Starts an update. One that changes nothing for Terraform succeeds at once, unless `force` is set. */
   async revise(resource: Resource, config: Config, { type, params }: UpdateRequest, force = false): Promise<Update> {
     requireIdle(resource);
+    checkComposed(config.spec, "spec", resource.config.spec);
     const same = !force && isDeepStrictEqual(JSON.parse(JSON.stringify(config.spec)), (resource.applied ?? resource.config).spec);
     // A failed update may have changed part of the resource, so asking for the old values needs a run too.
     const atOnce = addressOf(resource) === null || (same && resource.status !== "UPDATE_FAILED");

@@ -23,3 +23,14 @@ export function checkText(value: unknown, path = ""): void {
     checkText(item, path === "" ? key : `${path}.${key}`);
   }
 }
+
+/** Terraform converts text to Unicode's composed form in silence, which would change a password. Text that is in `earlier` stays allowed. */
+export function checkComposed(value: unknown, path: string, earlier: unknown = null): void {
+  if (typeof value === "string" && value !== value.normalize("NFC") && !JSON.stringify(earlier).includes(JSON.stringify(value)))
+    throw invalid(path, "must be in Unicode's composed form (NFC). Terraform would convert it.");
+  if (typeof value !== "object" || value === null) return;
+  for (const [key, item] of Object.entries(value)) {
+    checkComposed(key, path, earlier);
+    checkComposed(item, `${path}.${key}`, earlier);
+  }
+}

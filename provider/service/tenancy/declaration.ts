@@ -1,15 +1,15 @@
 // The file of `serve apply`: shards, organizations, projects and service accounts.
+
 import { Ajv } from "ajv";
 import { wordProblem } from "../../../constructs/spec/problem.js";
-import { defaultVersion } from "../../../constructs/spec/version.js";
+import { clusterSchema, memberOf, type SchemaNode } from "../../../constructs/spec/schema.js";
 import { UserError } from "../../base/user-error.js";
 import { charactersOf, readSettings } from "../../base/yaml/read.js";
-import { parseSpec } from "../../composite/input.js";
+import type { IsText } from "../../base/yaml/text-fields.js";
 import { type BillingDeclaration, checkPrices } from "../billing/prices.js";
-import { sampleHandle } from "../clusters/management-clusters.js";
-import { merged } from "../core/json.js";
+import { Refusal } from "../core/errors.js";
+import { checkComposed, checkText } from "../core/json.js";
 import { objectAt } from "../core/model.js";
-import { withHandle } from "../core/offerings.js";
 import { type IssuerHost, isLocal, type ProjectSettings, type Quota } from "../core/project.js";
 import { schemaProblem } from "../core/schema-problem.js";
 import type { AccountSettings } from "./accounts.js";
@@ -18,6 +18,7 @@ import { managementClusters, offeringProblems, projectFleet } from "./declared-o
 import type { IssuerSettings } from "./issuers.js";
 import type { Binding } from "./members.js";
 import { networkProblems, sizeProblems } from "./project-problems.js";
+import { sampleSpec } from "./sample-spec.js";
 
 export interface ProjectDeclaration extends ProjectSettings {
   readonly quota?: Quota;
@@ -65,22 +66,32 @@ const schema = object({
   organizations: mapOf(object({ projects: mapOf(project), ...organizationTenancy }, ["projects"])),
 });
 
-/** Builds a cluster and a node group as a tenant would get them, so that the operator sees a mistake before a tenant does. */
+/** The fields whose content belongs to the spec. */
+const specParts: Readonly<Record<string, SchemaNode | undefined>> = {
+  cluster: clusterSchema,
+  node_group: clusterSchema.$defs?.node_group,
+  network: memberOf(clusterSchema, "vpc_config"),
+};
+
+const isText: IsText = (path) => {
+  const isField = (node: SchemaNode, key: string | number): boolean =>
+    node.title === undefined && Object.hasOwn(node.properties ?? {}, key);
+  const field = path.reduce<SchemaNode | undefined>(
+    (node, key) => node && ((isField(node, key) && specParts[key]) || memberOf(node, key)),
+    schema as SchemaNode,
+  );
+  return field?.type === "string";
+};
+
+/** So that the operator sees a mistake before a tenant does. */
 function settingsProblems(settings: ProjectSettings): readonly string[] {
-  const { cluster, node_group: group = {}, zones, instance_types: types = {} } = settings;
+  const { cluster } = settings;
   const ofNetwork = networkProblems(settings);
   if (ofNetwork.length > 0) return ofNetwork;
   const network = objectAt(cluster, "vpc_config");
   if (isLocal(cluster) && network.cidr !== undefined && network.network_id === undefined)
     return ["cluster.vpc_config.cidr: every local cluster needs a range of its own. Fix: remove it, or give the project a network"];
-  const typed = Object.values(types).map((type) => ({ ...group, instance_types: [type] }));
-  const samples = (typed.length > 0 ? typed : [group]).map((one, n) => [`g${n}`, { ...one, zones, scaling_config: { desired_size: 0 } }]);
-  const { problems = [] } = parseSpec({
-    ...withHandle(merged(cluster, { vpc_config: settings.network }), () => sampleHandle(cluster)),
-    name: "sample",
-    version: defaultVersion,
-    node_groups: Object.fromEntries(samples),
-  });
+  const { problems = [] } = sampleSpec(settings);
   return problems.map((one) =>
     wordProblem({ ...one, path: one.path[0] === "node_groups" ? ["node_group", ...one.path.slice(2)] : ["cluster", ...one.path] }),
   );
@@ -88,9 +99,15 @@ function settingsProblems(settings: ProjectSettings): readonly string[] {
 
 /** Reads YAML or JSON. `where` names the file in errors. */
 export function parseDeclaration(source: string, where: string): Declaration {
-  const data = readSettings(source, where, charactersOf("service"));
+  const data = readSettings(source, where, charactersOf("service"), isText);
   const validate = new Ajv({ verbose: true }).compile<Declaration>(schema);
   if (!validate(data)) throw new UserError(`${where}: ${(validate.errors ?? []).slice(0, 1).map(schemaProblem).join("")}`);
+  try {
+    checkText(data);
+    checkComposed(data.organizations, "organizations");
+  } catch (cause) {
+    throw cause instanceof Refusal ? new UserError(`${where}: ${cause.message}`) : cause;
+  }
   const problems = Object.entries(data.organizations ?? {}).flatMap(([organization, { projects, quota }]) =>
     Object.entries(projects).flatMap(([name, settings]) =>
       [...offeringProblems(settings, settingsProblems), ...sizeProblems(settings, [settings.quota, quota])].map(

@@ -1,9 +1,11 @@
 // An addon ends in the state that Helm or kubectl would give. Real Terraform, API server and Helm.
-import { writeFileSync } from "node:fs";
+
+import { mkdtempSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import fc from "fast-check";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { findHelm } from "../../../provider/clients/helm/program.js";
-import type { KubeObject } from "../../../provider/clients/kube/object.js";
+import { type KubeObject, keyOf } from "../../../provider/clients/kube/object.js";
 import { runProgram } from "../../../provider/clients/mirror/program.js";
 import { issueClient } from "../../../provider/clients/pki/issue.js";
 import { renderKubeconfig } from "../../../provider/cluster/access/render.js";
@@ -19,6 +21,7 @@ import {
   must,
   objectAt,
 } from "../../support/addons/cluster.js";
+import { wholeNumbers } from "../../support/fixtures/scalars.js";
 import { type ApiServer, startApiServer } from "../../support/programs/api-server.js";
 import { type Workspace, workspace } from "../../support/programs/terraform.js";
 
@@ -129,6 +132,137 @@ it("installs a chart twice, as a folder and as an archive, then upgrades and rem
   await helm("uninstall", "shop", "--namespace=helm");
   for (const namespace of [...Object.keys(paths), "helm"]) expect(await contentsOf(namespace)).toEqual([]);
   expect(await crdNames()).toContain("rooms.example.org");
+});
+
+const chartKinds = [
+  ["v1", "ConfigMap"],
+  ["v1", "Secret"],
+  ["v1", "Service"],
+  ["v1", "ServiceAccount"],
+  ["apps/v1", "Deployment"],
+  ["apps/v1", "StatefulSet"],
+  ["autoscaling/v2", "HorizontalPodAutoscaler"],
+  ["networking.k8s.io/v1", "Ingress"],
+  ["rbac.authorization.k8s.io/v1", "RoleBinding"],
+] as const;
+
+/** Whole objects, without what the server allocates and what each tool adds to find its own. */
+async function objectsIn(namespace: string): Promise<unknown> {
+  const lists = await Promise.all(chartKinds.map(async ([version, kind]) => must(await api.client.list(version, kind, { namespace }))));
+  const objects = lists.flat().filter(({ type }) => type !== "helm.sh/release.v1");
+  const own = /^(uid|resourceVersion|creationTimestamp|managedFields|clusterIPs?|meta\.helm\.sh\/.*|honest-paas\.dev\/.*|.*\/managed-by)$/;
+  const isEmpty = (key: string, value: object): boolean => /^(labels|annotations)$/.test(key) && Object.keys(value).length === 0;
+  return JSON.parse(JSON.stringify(objects).replaceAll(namespace, "NAMESPACE"), (key, value) =>
+    own.test(key) || isEmpty(key, value) ? undefined : value,
+  );
+}
+
+const storeChart = {
+  "values.yaml": "users: {ann: 1, bob: 2}\nports: [80, 81]\nlarge: 10000000\nquota: {cpu: 0.5, memory: 1Gi}\n",
+  "files/app.conf": "a = 1\r\nb = \u00e4\n",
+  "templates/all.yaml": `{{- range $user, $id := .Values.users }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: {{ $user }}, annotations: {id: "{{ $id }}"}}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+subjects: [{kind: ServiceAccount, name: {{ $user }}, namespace: {{ $.Release.Namespace }}}]
+{{- end }}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: kept, annotations: {helm.sh/resource-policy: keep}}
+data: {{ (.Files.Glob "files/*").AsSecrets | nindent 2 }}
+stringData: {large: "{{ .Values.large }}"}
+---
+apiVersion: v1
+kind: List
+items:
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: store}
+    spec:
+      ports: [{{ range .Values.ports }}{name: p{{ . }}, port: {{ . }}}, {{ end }}]
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: store}
+spec:
+  selector: {matchLabels: &labels {app: store}}
+  template:
+    metadata: {labels: *labels}
+    spec:
+      containers: [{name: c, image: store, resources: {limits: {{ toJson .Values.quota }}}}]
+      volumes: [{name: v, secret: {secretName: kept, defaultMode: 0440}}]
+`,
+};
+
+async function scaffold(): Promise<string> {
+  const folder = join(mkdtempSync(join(api.folder, "chart-")), "scaffold");
+  await helm("create", folder);
+  return folder;
+}
+
+it.each([
+  {
+    name: "scaffold",
+    write: scaffold,
+    steps: [
+      { ingress: { enabled: true }, podAnnotations: { a: "b" } },
+      { autoscaling: { enabled: true }, serviceAccount: { create: false }, livenessProbe: null, service: { port: 8080 } },
+    ],
+    left: 0,
+  },
+  {
+    name: "store",
+    write: async () => writeChart(api.folder, "store", "1.0.0", storeChart),
+    steps: [{}, { users: { ann: null, cy: 3 }, ports: [81, 82], quota: { cpu: null } }],
+    left: 1,
+  },
+])("gives the objects that Helm gives at each step of the chart $name", async ({ name, write, steps, left }) => {
+  const path = await write();
+  const ours = `${name}-ours`;
+  const theirs = `${name}-theirs`;
+  for (const values of steps.map((step) => JSON.stringify(step))) {
+    await apply({ [name]: { namespace: ours, chart: { path }, wait: false, configuration_values: values } });
+    writeFileSync(join(api.folder, "values.json"), values);
+    await helm("upgrade", "--install", name, path, "--create-namespace", `--namespace=${theirs}`, `--values=${api.folder}/values.json`);
+    expect(await objectsIn(ours)).not.toEqual([]);
+    expect(await objectsIn(ours)).toEqual(await objectsIn(theirs));
+  }
+  await w.destroy();
+  await helm("uninstall", name, `--namespace=${theirs}`);
+  expect(await objectsIn(ours)).toHaveLength(left);
+  expect(await objectsIn(ours)).toEqual(await objectsIn(theirs));
+});
+
+it("delivers random numbers and texts as they were typed", async () => {
+  const random = { seed: Number(process.env.HONEST_SEED ?? 1), numRuns: 300 };
+  const numbers = fc.sample(wholeNumbers, random).filter((number) => BigInt.asIntN(64, number) === number);
+  const unit = fc.oneof(
+    fc.constantFrom("$", "%", "{", "}", "\\", '"', "\n", "\r", "\u0085", "\u007f", "\u2028", "\uffff", "\0", "\ufeff"),
+    fc.string({ unit: "binary", maxLength: 1 }),
+  );
+  const texts = fc.sample(fc.string({ unit }), random);
+  // Terraform composes text that is not escaped.
+  const escaped = JSON.stringify(texts).replace(/[^ -~]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  const object = `{"apiVersion": "example.org/v1", "kind": "Sample", "metadata": {"name": "a"}, "spec": {"n": [${numbers}], "t": ${escaped}}}`;
+  await apply({ samples: { manifest: `${JSON.stringify(crd("Sample"))}\n${object}` } });
+  const stored = must(await api.client.raw("/apis/example.org/v1/namespaces/default/samples/a"));
+  expect(stored).toContain(`"n":[${numbers}]`);
+  expect(JSON.parse(stored).spec.t).toEqual(texts);
+  await w.expectEmptyPlan();
+});
+
+it("recreates an immutable Secret, and classes whose fields cannot change", async () => {
+  const objects = (n: number) => [
+    { apiVersion: "v1", kind: "Secret", metadata: { name: "fixed", namespace: "default" }, immutable: true, data: { n: btoa(`${n}`) } },
+    { apiVersion: "networking.k8s.io/v1", kind: "IngressClass", metadata: { name: "a" }, spec: { controller: `example.org/v${n}` } },
+    { apiVersion: "scheduling.k8s.io/v1", kind: "PriorityClass", metadata: { name: "a" }, value: n },
+    { apiVersion: "node.k8s.io/v1", kind: "RuntimeClass", metadata: { name: "a" }, handler: `v${n}` },
+  ];
+  for (const n of [1, 2]) await apply({ classes: { manifest: manifestOf(...objects(n)) } });
+  for (const object of objects(2)) expect(must(await api.client.get(keyOf(object)))).toMatchObject(object);
 });
 
 it.each(["true", "false"])("removes a field of a release that it has adopted from helm install --server-side=%s", async (serverSide) => {

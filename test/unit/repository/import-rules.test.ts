@@ -37,7 +37,12 @@ const rules: readonly Rule[] = [
     packages: ["cdktf", "constructs"],
     why: "the only part that loads cdktf, and never the provider",
   },
-  { folder: "provider/base", ours: [], packages: ["undici", "yaml"], why: "utilities that know neither clusters nor Terraform" },
+  {
+    folder: "provider/base",
+    ours: [],
+    packages: ["undici", "yaml", "lossless-json"],
+    why: "utilities that know neither clusters nor Terraform",
+  },
   { folder: "provider/fleet", ours: [], packages: [], pure: true, why: "the CLI and the service share one wave planner and one bill" },
   { folder: "provider/terraform", ours: [], packages: ["semver", "lossless-json"], why: "Terraform's protocol and CLI; knows no cluster" },
   { folder: "provider/terraform/framework", ours: [], packages: [], why: "resource authors do not see the wire format" },

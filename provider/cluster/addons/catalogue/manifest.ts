@@ -1,4 +1,5 @@
 // What the manifests of the built-in addons share.
+import type { IsText } from "../../../base/yaml/text-fields.js";
 import type { KubeObject, ObjectMeta } from "../../../clients/kube/object.js";
 import { managedLabels, rbac, rbacGroup } from "../../components/parts.js";
 import type { ValuesOf } from "./values.js";
@@ -14,6 +15,9 @@ export interface AddonInput {
 
 /** The values that every built-in addon has. They apply to its main workload. */
 export const podShape = { image: "string", resources: "object", nodeSelector: "map", tolerations: "objects", affinity: "object" } as const;
+
+/** A built-in addon converts its own values from text. Only the parts of Kubernetes objects are read as kubectl reads them. */
+export const isBuiltInText: IsText = ([key]) => !Object.entries(podShape).some(([name, kind]) => name === key && kind.startsWith("object"));
 
 export const placement = ({ nodeSelector, tolerations, affinity }: ValuesOf<typeof podShape>): Readonly<Record<string, unknown>> => ({
   nodeSelector: { "kubernetes.io/os": "linux", ...nodeSelector },

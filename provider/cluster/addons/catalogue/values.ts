@@ -1,6 +1,8 @@
 // Checks the values of a built-in addon. An unknown key is an error, because a misspelt one would otherwise be ignored. No message repeats
 // a value: it may come from sensitive_values.
+
 import { UserError } from "../../../base/user-error.js";
+import { kubectlDialect } from "../../../base/yaml/scalars.js";
 
 type Data = Readonly<Record<string, unknown>>;
 
@@ -26,8 +28,9 @@ export type ValuesOf<S extends Shape> = {
 
 const isData = (value: unknown): value is Data => typeof value === "object" && value !== null && !Array.isArray(value);
 const isScalar = (value: unknown): boolean => ["string", "number", "boolean"].includes(typeof value);
+const meaningOf = (value: unknown): unknown => (typeof value === "string" ? kubectlDialect.value(value) : value);
 const wholeNumber = (value: unknown): number | undefined =>
-  isScalar(value) && /^\d{1,6}$/.test(String(value)) ? Number(value) : undefined;
+  [value, meaningOf(value)].flatMap((one) => (isScalar(one) && /^\d{1,6}$/.test(String(one)) ? [Number(one)] : []))[0];
 
 /** `read` returns undefined for a wrong type. YAML and HCL blur "2" and 2, so scalars convert. */
 const leaves: { readonly [K in keyof Leaves]: { readonly allowed: string; readonly read: (value: unknown) => Leaves[K] | undefined } } = {
@@ -35,7 +38,7 @@ const leaves: { readonly [K in keyof Leaves]: { readonly allowed: string; readon
   count: { allowed: "a whole number from 1", read: (value) => wholeNumber(value) || undefined },
   boolean: {
     allowed: "true or false",
-    read: (value) => (isScalar(value) && ["true", "false"].includes(String(value)) ? String(value) === "true" : undefined),
+    read: (value) => [true, false].find((one) => one === meaningOf(value)),
   },
   strings: {
     allowed: "a list of strings",

@@ -31,7 +31,7 @@ export function versionIn({ versions }: Pick<OfferedAddon, "versions">, wanted: 
 
 export function checkValues(name: string, text: string | undefined): string | undefined {
   try {
-    if (Object.keys(parseValues(text ?? "")).length > 0 && builtInAddons.includes(name))
+    if (Object.keys(parseValues(text ?? "", () => true)).length > 0 && builtInAddons.includes(name))
       throw invalid("configurationValues", `${name} is part of the cluster, and has no values.`);
     return text;
   } catch (cause) {

@@ -37,7 +37,6 @@ it.each([
   ["cluster: []", 'unknown key "cluster"'],
   ["clusters: [clusters/a, missing]", 'fleet.yaml: clusters[1] is "missing". Allowed: a folder with .tf files'],
   ["shards: missing/*", "shards[0]"],
-  ["clusters: [{ stack: clusters/a, vars: { version: 1.30 } }]", "vars.version is 1.3. Allowed: this number in quotes"],
   ["clusters: [{ stack: clusters/a, var_files: [none] }]", "var_files[0]"],
   ["rollout: { soak: 10 }", 'rollout.soak is 10. Allowed: a duration, such as "10m"'],
   ["rollout: { max_parallel: 0 }", "a whole number from 1 to 100"],
