@@ -45,6 +45,17 @@ const causes: Partial<Record<ErrorCode, string>> = {
   TAB_AS_INDENT: "indent with spaces, not tabs",
 };
 
+/** What text from a web page or a chat brings along. The parser reports its consequences, often in the line before. */
+function pastedCause(text: string, offset: number): string | undefined {
+  const from = offset === 0 ? 0 : text.lastIndexOf("\n", offset - 1) + 1;
+  const near = text
+    .slice(from, from + 1000)
+    .split("\n", 2)
+    .join("\n");
+  if (/^```/m.test(near)) return "remove the Markdown code fence";
+  return /(^ *|:)\u00a0/m.test(near) ? "a no-break space here or in the next line; use an ordinary one" : undefined;
+}
+
 export const tooDeep = (line: number): InvalidDocument =>
   new InvalidDocument(`line ${line} is nested deeper than the limit of ${yamlLimits.depth} levels`);
 
@@ -78,7 +89,8 @@ export function* syntaxTrees(text: string): Generator<SyntaxTree> {
   const onError = (at: number | readonly number[] | { offset: number }, code: ErrorCode, _message?: string, warning?: boolean): void => {
     if (warning) return;
     const offset = typeof at === "number" ? at : "offset" in at ? at.offset : (at[0] ?? 0);
-    first ??= new InvalidDocument(`line ${lineOf(offset)} is not valid YAML (${causes[code] ?? code.toLowerCase().replaceAll("_", " ")})`);
+    const cause = pastedCause(text, offset) ?? causes[code] ?? code.toLowerCase().replaceAll("_", " ");
+    first ??= new InvalidDocument(`line ${lineOf(offset)} is not valid YAML (${cause})`);
     throw first;
   };
   const composer = new Composer({ schema: "failsafe", merge: false, resolveKnownTags: false, uniqueKeys: false, strict: false });

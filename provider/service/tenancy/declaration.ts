@@ -1,10 +1,12 @@
 // The file of `serve apply`: shards, organizations, projects and service accounts.
 
 import { Ajv } from "ajv";
+import { mapMembers } from "../../../constructs/spec/normalize.js";
 import { wordProblem } from "../../../constructs/spec/problem.js";
 import { clusterSchema, memberOf, type SchemaNode } from "../../../constructs/spec/schema.js";
 import { UserError } from "../../base/user-error.js";
 import { charactersOf, readSettings } from "../../base/yaml/read.js";
+import { coreDialect } from "../../base/yaml/scalars.js";
 import type { IsText } from "../../base/yaml/text-fields.js";
 import { type BillingDeclaration, checkPrices } from "../billing/prices.js";
 import { Refusal } from "../core/errors.js";
@@ -74,6 +76,7 @@ const specParts: Readonly<Record<string, SchemaNode | undefined>> = {
 };
 
 const isText: IsText = (path) => {
+  // Only the spec's objects have titles.
   const isField = (node: SchemaNode, key: string | number): boolean =>
     node.title === undefined && Object.hasOwn(node.properties ?? {}, key);
   const field = path.reduce<SchemaNode | undefined>(
@@ -82,6 +85,12 @@ const isText: IsText = (path) => {
   );
   return field?.type === "string";
 };
+
+/** Templates put numbers and booleans in quotes. The spec converts its own. */
+function unquoted(value: unknown, node: SchemaNode | undefined): unknown {
+  if (typeof value !== "string") return node ? mapMembers(value, (item, key) => unquoted(item, memberOf(node, key))) : value;
+  return ["integer", "number", "boolean"].includes(node?.type ?? "") ? coreDialect.value(value) : value;
+}
 
 /** So that the operator sees a mistake before a tenant does. */
 function settingsProblems(settings: ProjectSettings): readonly string[] {
@@ -99,7 +108,7 @@ function settingsProblems(settings: ProjectSettings): readonly string[] {
 
 /** Reads YAML or JSON. `where` names the file in errors. */
 export function parseDeclaration(source: string, where: string): Declaration {
-  const data = readSettings(source, where, charactersOf("service"), isText);
+  const data = unquoted(readSettings(source, where, charactersOf("service"), isText), schema as SchemaNode);
   const validate = new Ajv({ verbose: true }).compile<Declaration>(schema);
   if (!validate(data)) throw new UserError(`${where}: ${(validate.errors ?? []).slice(0, 1).map(schemaProblem).join("")}`);
   try {

@@ -147,3 +147,8 @@ describe("files", () => {
 
   it("names a file that is missing", () => expect(() => readYamlFile(join(dir, "none"), "fleet", "f")).toThrow("f cannot be read: ENOENT"));
 });
+
+it.each([
+  ["```yaml\na: 1\n```\n", "remove the Markdown code fence"],
+  ["a:\u00a01\nb: 2\n", "a no-break space"],
+])("names what was pasted along in %j", (text, cause) => expect(() => readDocuments(text, 1000)).toThrow(cause));

@@ -21,3 +21,8 @@ it("accepts local clusters that share a network", () => {
   const cluster = { iaas: { local: {} }, vpc_config: { network_id: "shared", cidr: "10.1.0.0/24" } };
   expect(parseDeclaration(withProject({ cluster }), "f").organizations?.acme?.projects.web?.cluster).toEqual(cluster);
 });
+
+it("takes numbers and booleans in quotes", () => {
+  const { organizations } = parseDeclaration(withProject({ quota: { clusters: "2" }, auto_repair: "false", zones: ["1"] }), "f");
+  expect(organizations?.acme?.projects.web).toMatchObject({ quota: { clusters: 2 }, auto_repair: false, zones: ["1"] });
+});
