@@ -174,8 +174,8 @@ export async function startRunner(options: RunnerOptions): Promise<Runner> {
   const pool = new FailoverPool(options.databaseUrl, 5, leaseSeconds * 500);
   DBOS.setConfig({
     name: applicationName,
-    // only for its log
-    systemDatabaseUrl: "postgresql://localhost/honest-paas",
+    // DBOS validates and logs it, but connects only through the pool.
+    systemDatabaseUrl: "postgresql://unused@localhost/unused",
     systemDatabasePool: pool,
     applicationVersion,
     executorID: id,

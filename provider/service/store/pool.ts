@@ -6,7 +6,8 @@ type Connected = (cause: Error | undefined, client: pg.PoolClient | undefined, r
 
 async function requirePrimary(client: pg.ClientBase): Promise<void> {
   const { rows } = await client.query<{ readonly standby: boolean }>("select pg_is_in_recovery() as standby");
-  if (rows[0]?.standby) throw new Error("the server is a read-only standby");
+  // PostgreSQL's code for "cannot connect now", on which DBOS retries.
+  if (rows[0]?.standby) throw Object.assign(new Error("the server is a read-only standby"), { code: "57P03" });
 }
 
 /** An attempt that only lacked TLS or a socket says least about what is wrong. */
