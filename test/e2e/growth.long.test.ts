@@ -1,7 +1,11 @@
 // A control plane that grows from one to three to five and shrinks again, with a client at work all the time: one change of
 // etcd's membership after another, the same cluster throughout. After the first growth the machine that founded it and its
 // disk are lost while the two others are off: the empty successor must not found a second one.
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { systemClock } from "../../provider/base/clock.js";
+import { currentStage } from "../../provider/cluster/lifecycle/boot/stage.js";
+import { whileDelivering } from "../../provider/cluster/lifecycle/membership/boot-delivery.js";
 import { controlPlaneCluster, etcdDisks, on } from "../support/clusters/control-plane-cluster.js";
 import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
 import { writingDuringEach } from "../support/clusters/writing.js";
@@ -65,10 +69,13 @@ describe("a control plane", () => {
     const address = listed.stdout.split("\n").find((row) => /^honest_local_machine\..*cp_a_machine/.test(row));
     const made = await cluster.project.terraform(["apply", "-auto-approve", "-no-color", "-input=false", `-target=${address}`]);
     expect(made.code, made.stdout + made.stderr).toBe(0);
-    const waits = await eventually("the successor says whom it waits for", 120, async () => {
-      const marker = await on(a, "cat", "/var/lib/honest-paas/marker.json");
-      return marker.includes("no answer from") ? marker : undefined;
-    });
+    // That apply waits for no node, so it delivers no boot stage.
+    const waits = await whileDelivering(await cluster.client(), [currentStage("control-plane")], systemClock, () =>
+      eventually("the replacement reports which members it waits for", 120, async () => {
+        const marker = await on(a, "cat", "/var/lib/honest-paas/marker.json");
+        return marker.includes("no answer from") ? marker : undefined;
+      }),
+    );
     expect(waits).toContain(`no answer from ${b}, ${c}`);
     // and stays with it
     for (let second = 0; second < 20; second += 1) {
