@@ -1,4 +1,5 @@
 // Puts the components' images that the tests of CI run into the cache's mirror. Finished ones are found again.
+// Arguments name more images, which a long test would otherwise build within its time limit.
 import { type ComponentName, componentImages } from "../../constructs/spec/component-images.js";
 import { mirrorExtraImages } from "../../provider/clients/mirror/extra-images.js";
 
@@ -15,6 +16,6 @@ const used: readonly ComponentName[] = [
 ];
 
 await mirrorExtraImages(
-  used.map((name) => componentImages[name]),
+  [...used, ...(process.argv.slice(2) as ComponentName[])].map((name) => componentImages[name]),
   { source: "auto", log: ({ item, note }) => console.log(note ?? item), signal: new AbortController().signal },
 );
