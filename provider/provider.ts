@@ -15,6 +15,7 @@ import { honestLocalDisk } from "./resources/local/disk.js";
 import { honestLocalImages } from "./resources/local/images.js";
 import { honestLocalMachine } from "./resources/local/machine.js";
 import { honestLocalNetwork } from "./resources/local/network.js";
+import { refusingOtherStates } from "./resources/local/other-state.js";
 import { honestMove } from "./resources/move/resource.js";
 import { honestNode } from "./resources/node/resource.js";
 import { honestNodeGroup } from "./resources/node-group/resource.js";
@@ -28,6 +29,7 @@ import { providerAttributes } from "./resources/shared/settings.js";
 import { withSpellings } from "./resources/shared/spellings.js";
 import { honestHostedSlot } from "./resources/slot/resource.js";
 import { honestSpec } from "./resources/spec/data-source.js";
+import { honestState } from "./resources/state/data-source.js";
 import { honestClusterVersions } from "./resources/versions/data-source.js";
 import type { Provider, Resource } from "./terraform/framework/resource.js";
 import { version } from "./version.js";
@@ -44,10 +46,10 @@ const own: readonly Resource[] = [
   honestAdoption,
   honestMove,
   honestHostedControlPlane,
-  honestLocalNetwork,
-  honestLocalDisk,
+  refusingOtherStates("network", honestLocalNetwork),
+  refusingOtherStates("disk", honestLocalDisk),
   honestLocalMachine,
-  honestLocalBalancer,
+  refusingOtherStates("balancer", honestLocalBalancer),
   honestLocalApi,
   honestLocalImages,
 ].map((resource) => guardedLowLevel(withSpellings(resource)));
@@ -63,7 +65,7 @@ export async function loadProvider(): Promise<Provider> {
       attributes: providerAttributes,
     },
     resources: [...[honestCluster(vendorFactory), honestNodeGroup(vendorFactory)].map(guardedManaged), ...inProcess],
-    dataSources: [honestSpec, honestAddonVersions, honestClusterVersions],
+    dataSources: [honestSpec, honestAddonVersions, honestClusterVersions, honestState],
     validateEach: ignoredArguments,
     ephemeralResources: [guardedLowLevel(honestKubeconfig)],
   };

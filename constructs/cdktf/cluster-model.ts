@@ -1,7 +1,9 @@
 // The spec of a Cluster and the resources that it maps to, while node groups are added one by one. Validating and mapping the whole
 // cluster at each addition would take quadratic time, so a new group is handled alone and the whole follows when it is needed.
 import { build } from "../blueprint/build.js";
-import { mapCluster } from "../iaas/map.js";
+import { barrierName } from "../iaas/honest-resources.js";
+import { contextOf, mapCluster } from "../iaas/map.js";
+import { nameCheck } from "../iaas/ownership.js";
 import { mappingOf } from "../iaas/registry.js";
 import type { VendorResource } from "../iaas/resource.js";
 import type { ClusterSpec } from "../spec/gen/spec.js";
@@ -17,8 +19,14 @@ const growthBetweenChecks = 1.25;
 
 function resourcesOf(spec: ClusterSpec, input: Input): readonly VendorResource[] {
   const mapping = mappingOf(spec);
-  const mapped = mapCluster(spec, build(spec), mapping);
-  return mapping.standIn ? mapped : withSpecChecks(mapped, input);
+  const blueprint = build(spec);
+  const mapped = mapCluster(spec, blueprint, mapping);
+  if (mapping.standIn) return mapped;
+  const checked = withSpecChecks(mapped, input);
+  if (!mapping.ownership) return checked;
+  // Managed resources need none of this: they look up each object before they create it.
+  const { sources, args } = nameCheck(mapped, mapping.ownership, contextOf(spec, blueprint));
+  return [...sources, ...checked.map((one) => (one.name === barrierName ? { ...one, args: { ...one.args, name_check: args } } : one))];
 }
 
 const sizeOf = ({ node_groups }: ClusterSpec): number =>

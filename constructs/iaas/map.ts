@@ -24,6 +24,7 @@ import { hostedBarrierArgs, hostedResources } from "./hosted-resources.js";
 import { poolResources } from "./machine-pool.js";
 import type { Context, Mapping } from "./mapping.js";
 import { moveResources } from "./move-resource.js";
+import { withStateTags } from "./ownership.js";
 import { type Arg, ref, type VendorResource } from "./resource.js";
 import { partArgs } from "./system-parts.js";
 
@@ -75,7 +76,7 @@ export function mapCluster(spec: ClusterSpec, blueprint: Blueprint, mapping: Map
     { ...partArgs({ ...place, mapping, context }), ...hostedBarrierArgs(place) },
   );
   const standIn = mapping.standIn ?? ((resource: VendorResource) => resource);
-  return [...blocks, ...[...own, last, ...addonResources(place), ...devicePlugins(place)].map(standIn)];
+  return [...withStateTags(blocks, mapping), ...[...own, last, ...addonResources(place), ...devicePlugins(place)].map(standIn)];
 }
 
 /** The URL at which the host that runs Terraform reaches the API. */
@@ -84,7 +85,7 @@ export const clusterUrl = (spec: ClusterSpec, blueprint: Blueprint, mapping: Map
 const urlOf = ({ outputs }: Mapping, context: Context): Arg =>
   endpointUrl(context.blueprint, context.blueprint.endpoint.public ? (outputs.publicHost?.(context.blueprint, context) ?? null) : null);
 
-function contextOf(spec: ClusterSpec, blueprint: Blueprint): Context {
+export function contextOf(spec: ClusterSpec, blueprint: Blueprint): Context {
   const blocks = new Map(blueprint.blocks.map((block) => [block.id, block]));
   const members = new Map(everyMember(blueprint).map((member) => [member.machine, member]));
   const member = (machine: string) => found(members, machine);

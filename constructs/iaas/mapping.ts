@@ -153,6 +153,28 @@ export interface MappedPool {
   readonly templates: Readonly<Record<string, Args>>;
 }
 
+/** A data source that lists objects, and returns an empty list if there are none. */
+export interface NameLookup {
+  /** Unique among the cloud's lookups. */
+  readonly name: string;
+  readonly type: string;
+  readonly args: Args;
+  /** Path of the list of IDs in its result. */
+  readonly ids: string;
+}
+
+/** How a cloud's objects name the Terraform state that created them. */
+export interface Ownership {
+  /** Adds the state's ID with `withStateAt`. A resource without a place for it is returned as it is. */
+  readonly tag: (resource: VendorResource) => VendorResource;
+  /** List objects that any cluster of this name has, whatever its spec. With `state`, only those tagged with it. */
+  readonly lookups: (context: Context, state: Arg) => readonly NameLookup[];
+  /** Data sources that the lookups refer to. Names begin with "name-check/". */
+  readonly lookupInputs?: readonly VendorResource[];
+  /** What the lookups return for this resource; null if they cannot find it. The cloud must assign it, so that it is unique. */
+  readonly idOf: (resource: VendorResource) => Ref | null;
+}
+
 /** Translates the cloud-neutral blueprint into the resources of one cloud. */
 export interface Mapping {
   readonly name: string;
@@ -174,6 +196,8 @@ export interface Mapping {
   readonly integration?: (context: Context) => { readonly settings: Args; readonly credentials?: Args };
   /** Omit it if the cloud has no client for elastic machines; autoscaling is then rejected. */
   readonly pool?: (pool: MachinePool, context: Context) => MappedPool;
+  /** Omit it if the honest provider creates the blocks, which then name their state themselves. */
+  readonly ownership?: Ownership;
   readonly outputs: Outputs;
   /** By the resource type of a machine. */
   readonly machines: Readonly<Record<string, MachineArguments>>;

@@ -38,7 +38,7 @@ export type In<T> = T | Ref | Text | null;
 export interface Lifecycle {
   readonly createBeforeDestroy?: boolean;
   readonly preventDestroy?: boolean;
-  /** Names of attributes. */
+  /** Names of attributes, or paths into them: `tags["key"]`, `metadata[0].name`. */
   readonly ignoreChanges?: readonly string[];
   /** Attributes of other resources whose change replaces this one, where the cloud's provider would update it in place. */
   readonly replaceTriggeredBy?: readonly Ref[];

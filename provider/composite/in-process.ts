@@ -4,7 +4,7 @@ import { messageOf } from "../base/error-message.js";
 import { error } from "../terraform/framework/diagnostic.js";
 import { equalOfType } from "../terraform/framework/equal.js";
 import { proposePlan, replacedBy } from "../terraform/framework/plan.js";
-import type { Context, Private, Resource, StateResponse } from "../terraform/framework/resource.js";
+import type { Context, DataSource, Private, Resource, StateResponse } from "../terraform/framework/resource.js";
 import { schemaType } from "../terraform/framework/types.js";
 import { hasUnknown, type ObjectValue, unknownAsNull } from "../terraform/framework/value.js";
 import { conformToSchema } from "./conform.js";
@@ -13,7 +13,7 @@ import type { ApplyCall, PlanCall, Planned, ReadCall, Vendor, VendorResult } fro
 const privateOf = (held: unknown): Private => (held !== null && typeof held === "object" ? (held as Private) : {});
 const fails = ({ diagnostics = [] }: StateResponse): boolean => diagnostics.some((d) => d.severity === "error");
 
-export function inProcessVendor(resources: readonly Resource[], context: Context): Vendor {
+export function inProcessVendor(resources: readonly Resource[], context: Context, dataSources: readonly DataSource[] = []): Vendor {
   const byName = new Map(resources.map((resource) => [resource.name, resource]));
   const find = (type: string): Resource => {
     const found = byName.get(type);
@@ -95,6 +95,12 @@ export function inProcessVendor(resources: readonly Resource[], context: Context
       return conformToSchema(schema.attributes, version < schema.version && upgrade ? upgrade(attributes, version) : attributes);
     },
     equal: (type, a, b) => equalOfType(schemaType(find(type).schema), a, b),
+    async data(type, args) {
+      const source = dataSources.find(({ name }) => name === type);
+      if (!source) throw new TypeError(`the provider has no data source ${type}`);
+      const { state, diagnostics = [] } = await source.read({ config: conformToSchema(source.schema.attributes, args) }, context);
+      return { state, private: {}, diagnostics };
+    },
     plan,
     apply,
     read,

@@ -7,7 +7,7 @@ export async function planAhead(
   { resources, inventory, vendorOf, outside }: Pick<PlanInput, "resources" | "inventory" | "vendorOf" | "outside">,
   isCloudType: (type: string) => boolean,
 ): Promise<void> {
-  const existing = resources.filter(({ name, type, data }) => isCloudType(type) && (data || inventory[name]?.current));
+  const existing = resources.filter(({ name, type, data }) => data || (isCloudType(type) && inventory[name]?.current));
   const stored = existing.flatMap(({ name }) => (inventory[name]?.current ? [[name, { ...inventory[name], deposed: [] }] as const] : []));
   await planAll({
     resources: existing,

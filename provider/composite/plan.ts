@@ -1,12 +1,14 @@
 // Plans all objects of a managed resource in dependency order.
+
 import type { VendorResource } from "../../constructs/iaas/resource.js";
 import { type Diagnostic, error, warning } from "../terraform/framework/diagnostic.js";
 import { equalValues } from "../terraform/framework/equal.js";
-import { type ObjectValue, type Unknown, unknown, type Value } from "../terraform/framework/value.js";
+import { type ObjectValue, type Unknown, unknown } from "../terraform/framework/value.js";
 import type { Action, Change } from "./change.js";
 import { readData } from "./data.js";
 import { type Evaluate, evaluateAtPlan } from "./expression.js";
 import { createdFirst, dependenciesOf, inOrder } from "./graph.js";
+import { withIgnored } from "./ignored.js";
 import type { Instance, Inventory } from "./instance.js";
 import { attributeAt, type LookUp, resolveArgs } from "./resolve.js";
 import type { Planned, Vendor, VendorOf } from "./vendor.js";
@@ -97,8 +99,7 @@ export async function configOf(
 ): Promise<{ readonly config: ObjectValue; readonly written?: ObjectValue }> {
   const written = await vendor.config(type, resolveArgs(args, lookUp, evaluate));
   if (!prior || !lifecycle?.ignoreChanges?.length) return { config: written };
-  const kept = lifecycle.ignoreChanges.map((name): [string, Value] => [name, prior.attributes[name] ?? null]);
-  return { config: { ...written, ...Object.fromEntries(kept) }, written };
+  return { config: withIgnored(written, prior.attributes, lifecycle.ignoreChanges), written };
 }
 
 interface One {

@@ -1,5 +1,6 @@
 // Warnings about untracked objects. They are never errors, because only the user can tell who owns such an object. Each summary names its
 // subject, because Terraform shows only one of several warnings with the same summary.
+import { sameNameAdvice } from "../base/same-name.js";
 import { type Diagnostic, warning } from "../terraform/framework/diagnostic.js";
 
 export interface Untracked {
@@ -33,14 +34,16 @@ export const untrackedWarning = (cluster: string, untracked: readonly Untracked[
     "They have the same names as this cluster's objects, or are attached to them, but are not in the state. They were not changed. If an interrupted apply left them, delete them in the cloud. If they belong to another cluster with the same name, rename one of the clusters.",
   );
 
+export const namesInUse = "names-in-use";
+
 /** Found under the names of objects that the plan creates. */
 export const nameConflictWarning = (cluster: string, untracked: readonly Untracked[]): readonly Diagnostic[] =>
   about(
-    "names-in-use",
+    namesInUse,
     "Objects with these names already exist",
     cluster,
     untracked,
-    "They are in neither the state nor the journal of this cluster. The apply will not change them and will refuse to create duplicates. If they belong to another cluster, rename this cluster. If they are left over from a deleted cluster, delete them. If this cluster is being replaced and they belong to it, they are destroyed first (a plan with -refresh=false cannot detect this).",
+    `They are in neither the state nor the journal of this cluster. An apply leaves them as they are and refuses to create duplicates. ${sameNameAdvice} If this cluster is being replaced and they belong to it, they are destroyed first (a plan with -refresh=false cannot detect this).`,
   );
 
 export const interruptedCreatesWarning = (cluster: string, untracked: readonly Untracked[]): readonly Diagnostic[] =>

@@ -12,6 +12,7 @@ import { identity, roleLength } from "./identity.js";
 import { integration, integrationWarnings, unreachedZones } from "./integration.js";
 import { machineArguments, mapMachine, spread } from "./machine.js";
 import { mapNetwork, mapSubnet } from "./network.js";
+import { ownership } from "./ownership.js";
 import { mapPool } from "./pool.js";
 import { awsQuotas } from "./quotas.js";
 import { mapFirewall, securityGroups } from "./security.js";
@@ -102,6 +103,7 @@ const mappingOf = (vendor: Vendor): Mapping => {
       machine: mapMachine(vendor),
       balancer: mapBalancer(vendor),
     },
+    ownership,
     outputs: {
       machineId: (machine) => ref(machine, "id"),
       machineAddress: (machine) => ref(machine, "private_ip"),

@@ -386,6 +386,12 @@ export interface Arguments {
       readonly client_ca_key: In<string>;
       readonly server_name?: In<string>;
     }>;
+    readonly name_check?: In<{
+      readonly found: In<readonly In<readonly In<string>[]>[]>;
+      readonly tagged: In<readonly In<readonly In<string>[]>[]>;
+      readonly own: In<readonly In<string>[]>;
+      readonly state: In<string>;
+    }>;
     readonly deletion_protection?: In<boolean>;
     readonly on_destroy_volumes?: In<string>;
     readonly timeouts?: In<{
@@ -802,6 +808,8 @@ export interface Arguments {
     readonly release_channel?: In<string>;
     readonly current_version?: In<string>;
   };
+  readonly honest_state: {
+  };
 }
 
 /** The names of its computed attributes. */
@@ -826,4 +834,5 @@ export interface Computed {
   readonly honest_spec: never;
   readonly honest_addon_versions: "version" | "versions" | "namespace" | "images";
   readonly honest_cluster_versions: "versions" | "default_version" | "release_channels" | "latest_version" | "valid_upgrades" | "available_upgrade";
+  readonly honest_state: "id";
 }

@@ -12,6 +12,7 @@ import { firewalls } from "./firewall.js";
 import { integration } from "./integration.js";
 import { diskResources, machineResources, serverNameLength } from "./machine.js";
 import { networkResources, subnetResources } from "./network.js";
+import { ownership } from "./ownership.js";
 import { placementGroups } from "./placement.js";
 import { mapPool } from "./pool.js";
 import { hcloudQuotas } from "./quotas.js";
@@ -80,6 +81,7 @@ export const hcloud: Mapping = {
     balancer: balancerResources,
   },
   shared: (context) => [...firewalls(context), ...placementGroups(context)],
+  ownership,
   outputs: {
     machineId: (machine) => ref(machine, "id"),
     // `network` is a set with one element

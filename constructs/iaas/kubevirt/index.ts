@@ -1,4 +1,5 @@
 // The KubeVirt mapping: virtual machines in a namespace of another Kubernetes cluster, on a Kube-OVN network.
+
 import { plainBilling } from "../cost/billing.js";
 import type { Mapping } from "../mapping.js";
 import { present, ref } from "../resource.js";
@@ -8,6 +9,7 @@ import { securityGroups } from "./firewall.js";
 import { diskSerial, machineId, mapDisk, mapMachine, workerAddress } from "./machine.js";
 import { mapAddress, mapNetwork, mapSubnet } from "./network.js";
 import { settings } from "./objects.js";
+import { ownership } from "./ownership.js";
 
 export const kubevirt: Mapping = {
   name: "kubevirt",
@@ -62,6 +64,7 @@ export const kubevirt: Mapping = {
     balancer: mapBalancer,
   },
   shared: securityGroups,
+  ownership,
   outputs: {
     machineId,
     machineAddress: workerAddress,

@@ -11,6 +11,7 @@ import { mapFirewall, sharedGroups } from "./firewall.js";
 import { integration, integrationWarnings } from "./integration.js";
 import { mapAddress, mapDisk, mapMachine, sharedServerGroups } from "./machine.js";
 import { mapNetwork, mapSubnet, settings, sharedNetworks } from "./network.js";
+import { ownership } from "./ownership.js";
 import { mapPool } from "./pool.js";
 import { openstackQuotas } from "./quotas.js";
 
@@ -67,6 +68,7 @@ export const openstack: Mapping = {
     balancer: mapBalancer,
   },
   shared: (context) => [...sharedNetworks(context), ...sharedGroups(context), ...sharedServerGroups(context)],
+  ownership,
   outputs: {
     machineId: (machine) => ref(machine, "id"),
     machineAddress: (machine) => ref(machine, "access_ip_v4"),

@@ -22,7 +22,11 @@ export interface ApiSpec {
   readonly address: string | null;
 }
 
+const tokenLabel = "honest-paas.dev/token-sha256";
+
 export interface ApiContainer {
+  /** Tells the containers of two states apart; null if an earlier release created it. */
+  readonly tokenSha256: string | null;
   readonly running: boolean;
   /** Digest of the spec that it was created from. */
   readonly input: string;
@@ -49,7 +53,11 @@ export async function readApiContainer(core: Core, cluster: string): Promise<Api
   const found = await core.find<Inspected>(`/containers/${name}/json`);
   if (!found) return null;
   if (!isOurs(found.Config.Labels, cluster, "api")) throw nameConflict(core.host, "container", name, found.Config.Labels);
-  return { running: found.State.Status === "running", input: found.Config.Labels?.[inputLabel] ?? "" };
+  return {
+    running: found.State.Status === "running",
+    input: found.Config.Labels?.[inputLabel] ?? "",
+    tokenSha256: found.Config.Labels?.[tokenLabel] ?? null,
+  };
 }
 
 /** Lets the requests in flight finish first. */
@@ -99,7 +107,7 @@ export async function startApiContainer(core: Core, spec: ApiSpec): Promise<stri
         Image: spec.image,
         Entrypoint: ["node", "--max-semi-space-size=2", programFile],
         Cmd: [],
-        Labels: labelsOf(cluster, "api", name, { [inputLabel]: apiInput(spec) }),
+        Labels: labelsOf(cluster, "api", name, { [inputLabel]: apiInput(spec), [tokenLabel]: spec.config.tokenSha256 }),
         HostConfig: {
           NetworkMode: network.engineName,
           // Unlike Binds, Mounts fails for a missing source instead of creating a directory there.

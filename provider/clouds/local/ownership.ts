@@ -2,7 +2,7 @@
 // (mark.ts) cannot: it is set only by the first refresh.
 
 import { shellWord } from "../../base/shell.js";
-import { refused } from "./error.js";
+import { type EngineError, refused } from "./error.js";
 import { clusterLabel, kindLabel, type Labels, nameLabel, stateLabel } from "./labels.js";
 
 /** Overrides the name by which a run identifies its state. */
@@ -23,10 +23,14 @@ export function isOfOtherState(labels: Labels | null | undefined, { state }: Own
 export function refuseOtherState(labels: Labels | null | undefined, spec: Owned): void {
   if (!labels || !isOfOtherState(labels, spec)) return;
   const { [clusterLabel]: cluster, [kindLabel]: kind, [nameLabel]: name, [stateLabel]: owner = "" } = labels;
-  throw refused(
+  throw otherStateError(cluster, `${kind} "${name}"`, owner);
+}
+
+export function otherStateError(cluster: string | undefined, object: string, owner: string): EngineError {
+  return refused(
     "local-owned-by-other-state",
     `Cluster "${cluster}" belongs to another Terraform state`,
-    `Its ${kind} "${name}" was created from ${owner}, and was not changed.`,
+    `Its ${object} was created from ${owner}, and was not changed.`,
     "Use another cluster name, or destroy that cluster from there. " +
       `If an interrupted run of this configuration created it, apply with ${stateVariable}=${shellWord(owner)} to take it over. ` +
       `If that state is lost, remove the containers, volumes and networks with the label ${clusterLabel}=${cluster}.`,

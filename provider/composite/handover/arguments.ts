@@ -16,8 +16,8 @@ export function overridden(
 ): readonly string[] {
   const names = [...new Set([...Object.keys(args), ...Object.keys(json)])].filter((key) => !meta.includes(key));
   return names.filter((key) => {
-    // Only the barrier's workers differ between the two interfaces; see docs/decisions/0026-managed-resources.md.
-    if (name === barrierName && ["workers", "worker_zones"].includes(key)) return false;
+    // Only these arguments of the barrier differ between the two interfaces; see docs/decisions/0026-managed-resources.md.
+    if (name === barrierName && ["workers", "worker_zones", "name_check"].includes(key)) return false;
     // A stack from an earlier release has the revisions written out, and the roster follows from the spec in any case.
     if (type === bootType && key === "roster") return false;
     return !same(args[key] === undefined ? null : terraformJson(args[key], addressOf), json[key] ?? null);

@@ -1,6 +1,10 @@
 // Extracts a cluster from the state and synthesized stack of a CDKTF app. Pure.
 
 import { barrierName } from "../../../constructs/iaas/honest-resources.js";
+import { mapCluster } from "../../../constructs/iaas/map.js";
+import { stateSource } from "../../../constructs/iaas/ownership.js";
+import { mappingOf } from "../../../constructs/iaas/registry.js";
+import type { VendorResource } from "../../../constructs/iaas/resource.js";
 import { isAutoscaled } from "../../../constructs/spec/rules/autoscaling.js";
 import type { Json } from "../../base/json.js";
 import type { ObjectValue } from "../../terraform/framework/value.js";
@@ -8,7 +12,7 @@ import type { Instance } from "../instance.js";
 import { barrierType, tracksCluster } from "../resource-types.js";
 import { addonValues } from "./addon-values.js";
 import { asLiteral, expressionValues, isExpression, overridden, withValues } from "./arguments.js";
-import { type Bundle, completeness, partsOf, resourcesToMigrate } from "./bundle.js";
+import { type Bundle, completeness, type Parts, partsOf, resourcesToMigrate } from "./bundle.js";
 import { HandoverFailed, type Problem } from "./problem.js";
 import { clusterIn, type StackJson } from "./stack.js";
 import { addressOf, type StateFile, type StateInstance, type StateResource } from "./state-file.js";
@@ -60,7 +64,7 @@ export function fromConstructs(state: StateFile, stack: StackJson, wanted: strin
   );
   const problems = [
     ...completeness(made, objects, placed),
-    ...made.flatMap((resource): readonly Problem[] => {
+    ...(resources.has(stateSource.name) ? made : withoutStateTags(parts)).flatMap((resource): readonly Problem[] => {
       const json = resources.get(resource.name)?.json;
       if (!json) return [];
       const args = overridden(resource, withValues(json, known, asLiteral), placed);
@@ -84,6 +88,14 @@ export function fromConstructs(state: StateFile, stack: StackJson, wanted: strin
   };
 }
 
+/** The resources as releases without these tags have synthesized them. */
+const withoutStateTags = ({ cluster, groups }: Parts): readonly VendorResource[] =>
+  [cluster, ...Object.values(groups)].flatMap(({ spec, blueprint, resources }) => {
+    const { ownership: _, ...mapping } = mappingOf(spec);
+    const names = new Set(resources.flatMap(({ name, data }) => (data ? [] : [name])));
+    return mapCluster(spec, blueprint, mapping).filter(({ name }) => names.has(name));
+  });
+
 const currentOf = (resource: StateResource | undefined): StateInstance | undefined =>
   resource?.instances.find(({ deposed }) => deposed === undefined);
 
@@ -96,7 +108,8 @@ function heldOf(resource: StateResource, byAddress: ReadonlyMap<string, string>)
 const instanceOf = (type: string, one: StateInstance, byAddress: ReadonlyMap<string, string>): Instance => ({
   type,
   schema_version: one.schema_version,
-  attributes: one.attributes as ObjectValue,
+  // Only the constructs set name_check.
+  attributes: (type === barrierType ? { ...one.attributes, name_check: null } : one.attributes) as ObjectValue,
   private: privateOf(type, one.private),
   dependencies: (one.dependencies ?? []).flatMap((address) => byAddress.get(address) ?? []),
   ...(one.status === "tainted" ? { tainted: true as const } : {}),

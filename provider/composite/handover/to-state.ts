@@ -1,11 +1,15 @@
 // Converts a bundle to the state that a CDKTF stack would have after creating the cluster. Pure.
+
 import { barrierName } from "../../../constructs/iaas/honest-resources.js";
+import { contextOf } from "../../../constructs/iaas/map.js";
+import { nameCheck } from "../../../constructs/iaas/ownership.js";
+import { mappingOf } from "../../../constructs/iaas/registry.js";
 import { type Arg, isRef, isText, type VendorResource } from "../../../constructs/iaas/resource.js";
-import type { ObjectValue } from "../../terraform/framework/value.js";
+import type { ObjectValue, Value } from "../../terraform/framework/value.js";
 import { evaluateWhole } from "../evaluate.js";
 import { createdFirst, dependenciesOf } from "../graph.js";
 import type { Instance } from "../instance.js";
-import { resolve } from "../resolve.js";
+import { type LookUp, resolve } from "../resolve.js";
 import { bootType, pkiType } from "../resource-types.js";
 import { overridden, same } from "./arguments.js";
 import { type Bundle, completeness, specOf } from "./bundle.js";
@@ -44,7 +48,8 @@ export function toState(bundle: Bundle, { stack, where, state, registry, terrafo
   const { cluster, objects } = bundle;
   const given = clusterIn(stack, cluster, where);
   const spec = specOf({ ...given.input, node_groups: given.groups }, `${where}, ${cluster}`);
-  const { resources } = evaluateWhole(spec);
+  const whole = evaluateWhole(spec);
+  const { resources } = whole;
   const made = resources.filter(({ data }) => !data);
   const byName = new Map(resources.map((resource) => [resource.name, resource]));
   const placeOf = (name: string) => given.resources.get(name);
@@ -84,6 +89,7 @@ export function toState(bundle: Bundle, { stack, where, state, registry, terrafo
               ...current.attributes,
               workers: resolve(resource.args.workers ?? {}, lookUp),
               worker_zones: resource.args.worker_zones ?? null,
+              name_check: placed.json.name_check ? storedNameCheck(whole, lookUp) : null,
             }
           : current.attributes,
       sensitive_attributes: sensitivePaths(resource, byName),
@@ -103,6 +109,14 @@ export function toState(bundle: Bundle, { stack, where, state, registry, terrafo
     resources: [...base.resources, ...added].sort((a, b) => (addressOf(a) < addressOf(b) ? -1 : 1)),
   };
   return { state: out, differences: [...differencesOf(bundle, spec), ...overrides(made, given.resources, address), ...evaluated.unknown] };
+}
+
+/** The barrier's plan keeps the stored results of the lookups, so empty ones give an empty plan. */
+function storedNameCheck({ spec, blueprint, resources }: ReturnType<typeof evaluateWhole>, lookUp: LookUp): Value {
+  const { ownership } = mappingOf(spec);
+  if (!ownership) return null;
+  const { own = [] } = nameCheck(resources, ownership, contextOf(spec, blueprint)).args;
+  return { found: [], tagged: [], own: resolve(own, lookUp), state: "" };
 }
 
 function privateText({ type, private: held }: Instance): Pick<StateInstance, "private"> {

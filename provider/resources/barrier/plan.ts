@@ -1,9 +1,10 @@
 // Plans honest_barrier. It depends on every other resource of the cluster, so it is planned last and can refuse a plan as a whole.
 //
 // 1. A destroy is checked for deletion protection and for hosted control planes.
-// 2. Any other plan goes through `refusals`; the first that objects ends it.
+// 2. Any other plan is checked for another state's cluster of this name, and goes through `refusals`; the first that objects ends it.
 // 3. The system parts plan their own attributes.
 // 4. The core components are rendered. Their digest makes the plan show an update whenever one of their objects would change.
+
 import { UserError } from "../../base/user-error.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { Context, PlanRequest, PlanResponse, Private } from "../../terraform/framework/resource.js";
@@ -16,6 +17,7 @@ import { coreKubernetes, coreOf, keptKubeRouter } from "./core.js";
 import { otherCasRefusal } from "./identity.js";
 import { keepUserError, partError, protectedError, repeatedRestoreError, secondBootstrapError } from "./messages.js";
 import { migrationRefusals } from "./migration.js";
+import { plannedNameCheck, sameNameProblems } from "./name-check.js";
 import { planParts } from "./parts/evaluate.js";
 import { systemParts } from "./parts/registry.js";
 import { movedWorkerRefusals } from "./placement.js";
@@ -47,6 +49,8 @@ export async function planBarrier(
   const change = { prior, proposed, seen, context };
   const refused = (diagnostics: readonly Diagnostic[]): PlanResponse<Barrier> => ({ planned: prior ?? proposed, diagnostics });
 
+  const sameName = sameNameProblems(prior, proposed);
+  if (sameName.some(({ severity }) => severity === "error")) return refused(sameName);
   for (const refusal of refusals) {
     const diagnostics = refusal(change);
     if (diagnostics.length > 0) return refused(diagnostics);
@@ -57,13 +61,18 @@ export async function planBarrier(
   if (parts.diagnostics.some(({ severity }) => severity === "error")) return refused(parts.diagnostics);
 
   const kubeRouter = config.kube_router_version ?? keptKubeRouter(prior, known(proposed.version)) ?? unknown;
-  const planned = await planCore(change, { ...proposed, ...parts.values, kube_router_version: kubeRouter });
+  const planned = await planCore(change, {
+    ...proposed,
+    ...parts.values,
+    kube_router_version: kubeRouter,
+    name_check: plannedNameCheck(prior, proposed),
+  });
   if (planned instanceof UserError) return refused([partError(planned)]);
 
   return {
     planned,
     private: { ...seenVersions(seen), ...seenShards(seen) },
-    diagnostics: [...parts.diagnostics, ...upgradeOffer(planned)],
+    diagnostics: [...sameName, ...parts.diagnostics, ...upgradeOffer(planned)],
   };
 }
 

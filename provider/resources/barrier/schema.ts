@@ -9,12 +9,14 @@ import type { Values } from "../../terraform/framework/typed.js";
 import { accessAttribute, accessFrom } from "../shared/access.js";
 import { timeoutsAttribute } from "../shared/timeouts.js";
 import { clusterAttributes } from "./cluster-attributes.js";
+import { nameCheckAttribute } from "./name-check.js";
 import { partAttributes } from "./parts/registry.js";
 
 const attributes = {
   ...clusterAttributes,
   ...partAttributes,
   access: accessAttribute,
+  name_check: nameCheckAttribute,
   deletion_protection: {
     type: "bool",
     optional: true,

@@ -23,6 +23,7 @@ import type { VendorFactory } from "./session.js";
 import type { Spelled } from "./spellings.js";
 import { withSpecSpellings } from "./spellings.js";
 import type { Desired, StoredResource } from "./target.js";
+import { nameConflictAtCreate } from "./untracked.js";
 import { versionsOf } from "./versions.js";
 import { applyWork, failedCreate, readWork } from "./work.js";
 
@@ -136,7 +137,8 @@ async function apply<V extends Managed>(
     context,
     vendorFactory,
   );
-  if (foreign) return { state: prior, diagnostics: [foreign] };
+  const conflict = foreign ?? (prior === null ? nameConflictAtCreate(key, context) : null);
+  if (conflict) return { state: prior, diagnostics: [conflict] };
   const { writer, outcome, failed, diagnostics } = await applyWork(evaluation.wanted, {
     context: withLogFile(context, known(planned.log)),
     prior,

@@ -10,6 +10,7 @@ import type { Context, Resource } from "../../terraform/framework/resource.js";
 import type { ExecutorTiming } from "../../terraform/shim/run.js";
 import { VendorProblem } from "../../terraform/shim/vendor.js";
 import { withoutCaGuard } from "../pki/replacement.js";
+import { honestState } from "../state/data-source.js";
 import { answersKey, pluginOf, type StartPlugin, startInstalled } from "./plugins.js";
 
 /**
@@ -22,11 +23,11 @@ export type VendorFactory = (context: Context, spec: ClusterSpec | null, account
 export const createVendorFactory =
   (own: readonly Resource[], start: StartPlugin = startInstalled, timing: Partial<ExecutorTiming> = {}): VendorFactory =>
   (context, spec, account) => {
-    const inProcess = inProcessVendor(own, withoutCaGuard(context));
+    const inProcess = inProcessVendor(own, withoutCaGuard(context), [honestState]);
     // One plugin adapter for all objects, because it caches data sources.
     let plugin: Vendor | undefined;
     return (type) => {
-      if (own.some(({ name }) => name === type)) return inProcess;
+      if (type === honestState.name || own.some(({ name }) => name === type)) return inProcess;
       if (spec === null) throw unsupportedState(type);
       const { provider } = mappingOf(spec);
       if (!provider || !type.startsWith(`${provider.type}_`)) throw new TypeError(`no provider for ${type}`);

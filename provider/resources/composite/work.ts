@@ -42,7 +42,7 @@ import type { Outcomes } from "./outcome-attributes.js";
 import { outcomeAttributes } from "./outcome-attributes.js";
 import { roundContext, type VendorFactory } from "./session.js";
 import type { Desired, StoredResource } from "./target.js";
-import { untrackedAtPlan, untrackedAtRefresh } from "./untracked.js";
+import { supersededError, untrackedAtPlan, untrackedAtRefresh } from "./untracked.js";
 import { versionsOf } from "./versions.js";
 
 export const inventoryOf = (value: ObjectValue | null): Inventory => storedInventoryOf(value).objects;
@@ -308,10 +308,11 @@ export async function readWork(
   ]);
   const { diagnostics } = await refreshed;
   const gone = countIfAllMissing(stored.objects, writer);
-  if (gone > 0 && stored.account === null && account.name !== null) {
-    const unverified = unverifiedAccountError(key, gone, account.name);
-    return { writer: new InventoryWriter(stored.objects), inventory: known(state.inventory) ?? "", diagnostics: [unverified] };
-  }
+  const refusal =
+    gone > 0 && stored.account === null && account.name !== null
+      ? unverifiedAccountError(key, gone, account.name)
+      : supersededError(key, stored.objects, writer.inventory());
+  if (refusal) return { writer: new InventoryWriter(stored.objects), inventory: known(state.inventory) ?? "", diagnostics: [refusal] };
   const extra = lost ? [recoveredWarning(key, Object.keys(stored.objects).length)] : [];
   // Keep the state's serial until an apply stores the recovered objects, so that the checkpoint stays valid.
   const serial = lost ? stored.serial - 1 : stored.serial;

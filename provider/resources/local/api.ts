@@ -136,6 +136,8 @@ export const honestLocalApi: Resource = defineResource({
   read: ({ state }, context) =>
     read(context, subject(state), state, async (engine) => {
       const found = await readApiContainer(engine, decode(state).cluster);
+      // Another state has created a cluster of this name since, and a destroy must leave that one's load balancers.
+      if (found?.tokenSha256 && found.tokenSha256 !== tokenDigest(decode(state).token ?? "")) return null;
       return { ...state, running: found?.running === true && found.input === apiInput(await specOf(state, engine.host, context)) };
     }),
 

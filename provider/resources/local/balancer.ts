@@ -18,12 +18,12 @@ import type { Values } from "../../terraform/framework/typed.js";
 import { isUnknown, known, type Unknown, unknown, type Value } from "../../terraform/framework/value.js";
 import { ports } from "../shared/formats.js";
 import { invalidValue } from "../shared/messages.js";
+import { ownState } from "../shared/state-name.js";
 import { timeoutsAttribute } from "../shared/timeouts.js";
 import { dockerImage, ipv4Address, isAddress, nameAttribute } from "./formats.js";
 import { ensureImage } from "./image.js";
 import { change, read } from "./session.js";
 import { started } from "./started.js";
-import { ownState } from "./state-name.js";
 
 const attributes = {
   cluster: nameAttribute("Cluster name, set as a label on every Docker object."),

@@ -7,9 +7,9 @@ import type { Resource } from "../../terraform/framework/resource.js";
 import type { Attributes, Schema } from "../../terraform/framework/schema.js";
 import type { Values } from "../../terraform/framework/typed.js";
 import { diskIsGone } from "../shared/gone.js";
+import { ownState } from "../shared/state-name.js";
 import { nameAttribute } from "./formats.js";
 import { change, read } from "./session.js";
-import { ownState } from "./state-name.js";
 
 const attributes = {
   cluster: nameAttribute("Cluster name, set as a label on every Docker object."),

@@ -11,12 +11,12 @@ import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js"
 import type { Resource, StateResponse } from "../../terraform/framework/resource.js";
 import { isUnknown, unknown } from "../../terraform/framework/value.js";
 import { machineIsGone } from "../shared/gone.js";
+import { ownState } from "../shared/state-name.js";
 import { ensureImage } from "./image.js";
 import type { MachineValues } from "./machine-schema.js";
 import { decodeMachine, machineSchema, machineSpec, withMachine } from "./machine-schema.js";
 import { change, read } from "./session.js";
 import { started } from "./started.js";
-import { ownState } from "./state-name.js";
 
 /** What a machine of a small cluster writes in addition to its image: unpacked images, logs and pod data. */
 const wantsBytes = 500_000_000;

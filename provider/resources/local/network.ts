@@ -9,9 +9,9 @@ import type { Resource } from "../../terraform/framework/resource.js";
 import type { Attributes, Format, Schema } from "../../terraform/framework/schema.js";
 import type { Values } from "../../terraform/framework/typed.js";
 import { known } from "../../terraform/framework/value.js";
+import { ownState } from "../shared/state-name.js";
 import { nameAttribute } from "./formats.js";
 import { change, read } from "./session.js";
-import { ownState } from "./state-name.js";
 
 const bridgeRange: Format = {
   allowed: "an IPv4 CIDR block from /8 to /29 with no host bits set, such as 10.98.0.0/24",

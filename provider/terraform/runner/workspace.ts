@@ -35,12 +35,23 @@ const places = [
   "namespace",
 ];
 
+interface Backend {
+  readonly type: string;
+  readonly config?: object | null;
+}
+
+function backendOf(folder: string, env: Environment): Backend | null {
+  const chosen = join(dataFolder(folder, env), "terraform.tfstate");
+  return existsSync(chosen) ? ((JSON.parse(readFileSync(chosen, "utf8")) as { readonly backend?: Backend | null }).backend ?? null) : null;
+}
+
+/** Whether the state is the same from every folder and host with this backend. */
+export const hasRemoteState = (folder: string, env: Environment): boolean => (backendOf(folder, env)?.type ?? "local") !== "local";
+
 /** "prod", or "prod-1f0c3a9e" with a backend: after `terraform init -reconfigure` the same folder can use a different state. */
 export function stateName(folder: string, env: Environment): string {
   const workspace = workspaceOf(folder, env);
-  const chosen = join(dataFolder(folder, env), "terraform.tfstate");
-  if (!existsSync(chosen)) return workspace;
-  const { backend } = JSON.parse(readFileSync(chosen, "utf8")) as { readonly backend?: { type: string; config?: object | null } | null };
+  const backend = backendOf(folder, env);
   if (!backend) return workspace;
   const config = (backend.config ?? {}) as Readonly<Record<string, unknown>>;
   const place = [backend.type, ...places.map((name) => config[name] ?? null)];

@@ -1,5 +1,6 @@
 // The constructs through HashiCorp's provider for AWS, under a real Terraform. The API is an emulator on loopback and the honest_*
 // resources are fakes, because no machine boots: this shows what the provider makes of the mapping, not what AWS does.
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -8,6 +9,7 @@ import { type Emulator, startEmulator } from "../../support/aws/emulator.js";
 import { objectsOf } from "../../support/aws/objects.js";
 import { awsInstallation } from "../../support/aws/provider.js";
 import { awsSchemaFile, extractAwsSchema } from "../../support/aws/schema.js";
+import { expectStatesApart, expectUntaggedKept } from "../../support/checks/two-states.js";
 import { run } from "../../support/clusters/demo-project.js";
 import { must } from "../../support/clusters/user-project.js";
 import { fakeHonest } from "../../support/fakes/providers/honest.js";
@@ -60,6 +62,7 @@ describe("the AWS provider against an emulator", { timeout: 1_200_000 }, () => {
     const count = (type: string) => types.filter((one) => one === type).length;
     expect(["aws_instance", "aws_lb", "aws_subnet", "aws_ebs_volume", "aws_nat_gateway"].map(count)).toEqual([7, 2, 6, 3, 1]);
     await w.expectEmptyPlan();
+    await expectStatesApart(w);
 
     // what deletionProtection: false does to the cloud's resources
     w.write({ "cdk.tf.json": stack.replaceAll(/("prevent_destroy":\s*)true/g, "$1false") });
@@ -76,9 +79,10 @@ describe("the AWS provider against an emulator", { timeout: 1_200_000 }, () => {
     const workers = (size: number) => ({
       node_groups: { web: { instance_types: ["c7i.large"], image, zones, scaling_config: { desired_size: size } } },
     });
-    w.write({ "cdk.tf.json": ec2Stack("aws", { ...small, ...workers(1) }) });
+    const first = ec2Stack("aws", { ...small, ...workers(1) });
+    w.write({ "cdk.tf.json": first });
     await w.init();
-    await w.apply(parallel);
+    await expectUntaggedKept(w, "cdk.tf.json", first, parallel);
 
     await api.ask("ec2", { Action: "CreateKeyPair", KeyName: "ops" }, "keyName");
     const s3 = { endpoint: "https://s3.eu-central-1.amazonaws.com", region: "eu-central-1", bucket: "backups", instance_profile: true };

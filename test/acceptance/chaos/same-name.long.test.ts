@@ -28,6 +28,7 @@ it("does not let another workspace adopt or destroy a cluster", { timeout: 400_0
   const second = await run("apply");
   expect(words(second)).not.toContain("An earlier apply was interrupted");
   expect(words(second)).toContain("Code: name-conflict");
+  expect(words(second)).not.toContain("only partly created");
   const gone = await run("destroy");
   expect(gone.code, gone.text).toBe(0);
   expect(ids()).toEqual(before);

@@ -1,7 +1,9 @@
 // Hetzner's real provider under a real terraform, against a fake of its API on loopback. Long, because it compiles the provider.
+
 import { TerraformStack, Testing } from "cdktf";
 import { afterEach, expect, it } from "vitest";
 import { Cluster, type ClusterProps } from "../../../constructs/index.js";
+import { expectStatesApart, expectUntaggedKept } from "../../support/checks/two-states.js";
 import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import { fakeHetzner } from "../../support/hetzner/fake-api.js";
 import { pinnedHcloud } from "../../support/hetzner/provider.js";
@@ -61,6 +63,7 @@ it("has the schema that the fake provider is made of", async () => {
 it("creates, updates, scales down and destroys a protected cluster", async () => {
   const { w, apply, field, project } = await start({});
   await apply({});
+  await expectStatesApart(w);
   expect(field("primary_ips", "assignee_type")).toEqual(["server", "server", "server"]);
   const [servers, addresses, volumes] = ["servers", "primary_ips", "volumes"].map((collection) => field(collection, "id"));
 
@@ -89,6 +92,11 @@ it("starts servers without a public address in a small network", async () => {
   await apply(wanted);
   expect(field("servers", "status")).toEqual(["running", "running", "running"]);
   expect(field("load_balancers", "public_net")).toMatchObject([{ enabled: false }]);
+});
+
+it("leaves the objects of an earlier release as they are", async () => {
+  const { w } = await start({ replicas: 1 });
+  await expectUntaggedKept(w, "cdk.tf.json", stackOf({ replicas: 1 }));
 });
 
 it("refuses a withdrawn server type only at apply", async () => {

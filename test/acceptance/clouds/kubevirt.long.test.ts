@@ -1,5 +1,6 @@
 // The KubeVirt mapping through HashiCorp's Kubernetes provider, against the CRDs on a real API server. Boot data and memberships are fakes,
 // and no machine boots.
+
 import { join } from "node:path";
 import { TerraformStack, Testing } from "cdktf";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
@@ -10,6 +11,7 @@ import { startInstalled } from "../../../provider/resources/composite/plugins.js
 import { createVendorFactory } from "../../../provider/resources/composite/session.js";
 import { honestNodeGroup } from "../../../provider/resources/node-group/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
+import { expectStatesApart, expectUntaggedKept } from "../../support/checks/two-states.js";
 import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import {
   type Infrastructure,
@@ -130,7 +132,9 @@ describe.each([
     expect((await host.everything(name)).map((line) => line.split(" ")[0]).join(" ")).toBe(
       "IP OvnEip OvnEip OvnSnatRule RouterLBRule SecurityGroup SecurityGroup SecurityGroup Subnet SwitchLBRule Vpc VirtualMachine VirtualMachine Secret Secret PersistentVolumeClaim",
     );
+    if (name === "constructs") await expectStatesApart(w);
     const [controlPlane, worker] = await machines();
+    expect(controlPlane?.metadata.labels?.["honest-paas.dev/state"]).toMatch(/^[0-9a-f]{16}$/);
     const address = at((await host.list("IP", name))[0], "spec.v4IpAddress");
     const etcd = (await disk())?.metadata.uid;
     expect(nodes.get("control-plane")).toMatchObject({
@@ -162,4 +166,13 @@ describe.each([
     await w.destroy();
     expect(await host.everything(name)).toEqual([]);
   });
+});
+
+it("leaves the objects of an earlier release as they are", { timeout: 600_000 }, async () => {
+  w = await workspace({ provider: (await fakeHonest()).provider, cliConfig: await kubernetesInstallation() });
+  const stack = constructs("earlier", { image: "debian-12", etcdGib: 10, cidrs: [] });
+  w.write({ "main.tf.json": stack });
+  await w.init();
+  await expectUntaggedKept(w, "main.tf.json", stack);
+  await w.destroy();
 });

@@ -59,7 +59,7 @@ function fakeOpenStackProvider() {
     schema: { version: 0, description: "A network.", attributes: { name, external, id } },
     read: async ({ config }) => ({ state: { ...config, id: "external" } }),
   } as DataSource;
-  return { provider: { ...provider, dataSources: [network] } };
+  return { provider: { ...provider, dataSources: [...provider.dataSources, network] } };
 }
 
 const after = ({ resource_changes = [] }: PlanJson, type: string) =>

@@ -97,6 +97,13 @@ describe.skipIf(reason !== null)(`honest_local_api${reason ? ` (skipped: ${reaso
     await tf.expectEmptyPlan();
   });
 
+  it("leaves the state of a deleted cluster whose name another state has taken", async () => {
+    const own = await stateOf(`honest_local_api.${one}`);
+    const read = async (state: ObjectValue) => (await honestLocalApi.read({ state, private: {} }, contextOf(engine.host))).state;
+    expect(await read({ ...own, token: "of the deleted cluster" })).toBeNull();
+    expect(await read(own)).not.toBeNull();
+  });
+
   it("deletes the disks of a dead cluster that Kubernetes would have deleted, and no others", async () => {
     const scratch = value(await api.putDisk("scratch", 1));
     const theirs = await clientOf(other);

@@ -1,11 +1,13 @@
 // Shared by the local cloud's tests: a provider with its four resources, a configuration to vary, and a Docker client to inspect and break
 // things outside Terraform.
+
 import { randomBytes } from "node:crypto";
 import { createEngine, type Engine } from "../../../provider/clouds/local/engine.js";
 import { honestLocalBalancer } from "../../../provider/resources/local/balancer.js";
 import { honestLocalDisk } from "../../../provider/resources/local/disk.js";
 import { honestLocalMachine } from "../../../provider/resources/local/machine.js";
 import { honestLocalNetwork } from "../../../provider/resources/local/network.js";
+import { refusingOtherStates } from "../../../provider/resources/local/other-state.js";
 import type { Provider } from "../../../provider/terraform/framework/resource.js";
 import { ensureTestBaseImage } from "../../support/clusters/base-image.js";
 import { type StateResource, type Workspace, workspace } from "../../support/programs/terraform.js";
@@ -20,7 +22,12 @@ export const provider: Provider = {
       cache_dir: { type: "string", optional: true, description: "Cache." },
     },
   },
-  resources: [honestLocalNetwork, honestLocalDisk, honestLocalMachine, honestLocalBalancer],
+  resources: [
+    refusingOtherStates("network", honestLocalNetwork),
+    refusingOtherStates("disk", honestLocalDisk),
+    honestLocalMachine,
+    refusingOtherStates("balancer", honestLocalBalancer),
+  ],
   dataSources: [],
   ephemeralResources: [],
 };

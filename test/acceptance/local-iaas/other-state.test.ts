@@ -10,7 +10,11 @@ describe.skipIf(reason !== null)("a second state", () => {
   let second: Workspace;
   let before: readonly string[];
   const whole = { worker: {}, balancer: {} };
-  const objects = async () => (await lab.engine.listOwned(lab.cluster)).map(({ type, id }) => `${type} ${id}`).sort();
+  const objects = async () =>
+    (await lab.engine.listOwned(lab.cluster))
+      .filter(({ kind }) => kind !== "mark")
+      .map(({ type, id }) => `${type} ${id}`)
+      .sort();
   const refusal = async (config: object): Promise<string> => {
     second.write({ "main.tf.json": config });
     await second.init();
@@ -39,14 +43,20 @@ describe.skipIf(reason !== null)("a second state", () => {
     for (const object of ['network "net"', 'disk "etcd"']) expect(told).toContain(`Its ${object} was created from the first folder`);
     expect(told).toContain("HONEST_PAAS_STATE='the first folder' to take it over");
     expect(await objects()).toEqual(before);
+    expect((await second.attempt(["plan", "-no-color"])).stderr).toContain("belongs to another Terraform state");
+  });
+
+  it("does not keep the first from replacing its objects after it has moved", async () => {
+    expect((await lab.tf.plan(["-replace=honest_local_balancer.api"])).text).toContain("will be replaced");
   });
 
   it("in the same network is refused the machine and the load balancer, and gets a worker of its own", async () => {
     const { id } = (await lab.resource("honest_local_network.net")).values;
     const config = JSON.parse(JSON.stringify(lab.config({ ...whole, disks: [] })).replace(/\$\{honest_local_network.net.id\}/g, `${id}`));
     config.resource.honest_local_network = undefined;
-    const told = await refusal(config);
-    for (const object of [`machine "${lab.cluster}-cp-a"`, 'balancer "api"']) expect(told).toContain(`Its ${object} was created from`);
+    expect(await refusal(config)).toContain('Its balancer "api" was created from');
+    config.resource.honest_local_balancer = undefined;
+    expect(await refusal(config)).toContain(`Its machine "${lab.cluster}-cp-a" was created from`);
     const worker = (await second.resources()).find(({ address }) => address === "honest_local_machine.worker");
     expect(worker?.values.id).toMatch(/^i-/);
     expect(worker?.values.id).not.toBe((await lab.resource("honest_local_machine.worker")).values.id);

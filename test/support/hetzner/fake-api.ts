@@ -16,12 +16,14 @@ export interface FakeHetzner {
 
 const action = { id: 1, status: "success", progress: 100 };
 
-/** A list with a label selector of the form KEY=VALUE, in pages of at most 50. */
+/** A list with a label selector of the form KEY=VALUE,KEY=VALUE, in pages of at most 50. */
 function selected(project: HetznerProject, collection: string, query: URLSearchParams): Fields {
-  const [key = "", value] = (query.get("label_selector") ?? "").split("=");
+  const terms = (query.get("label_selector") ?? "").split(",").map((term) => term.split("="));
   const all = project
     .all(collection)
-    .filter((one) => (one.labels as Fields)[key] === value && one.name === (query.get("name") ?? one.name));
+    .filter(
+      (one) => terms.every(([key = "", value]) => (one.labels as Fields)[key] === value) && one.name === (query.get("name") ?? one.name),
+    );
   const page = Number(query.get("page") ?? 1);
   const per_page = Math.min(50, Number(query.get("per_page") ?? 25));
   const pagination = { page, per_page, next_page: page * per_page < all.length ? page + 1 : null, total_entries: all.length };

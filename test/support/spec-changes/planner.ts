@@ -16,6 +16,7 @@ import type { Vendor, VendorOf } from "../../../provider/composite/vendor.js";
 import { loadProvider } from "../../../provider/provider.js";
 import { withoutCaGuard } from "../../../provider/resources/pki/replacement.js";
 import { portOutputs, tenantOf } from "../../../provider/resources/slot/schema.js";
+import { honestState } from "../../../provider/resources/state/data-source.js";
 import type { Diagnostic } from "../../../provider/terraform/framework/diagnostic.js";
 import type { Context } from "../../../provider/terraform/framework/resource.js";
 import { isUnknown, type ObjectValue } from "../../../provider/terraform/framework/value.js";
@@ -55,7 +56,7 @@ export async function vendors(): Promise<VendorOf> {
     if (key.startsWith("pod-network/")) return Promise.resolve([]) as never;
     return key.startsWith("cluster/client/") ? (unreachable as never) : context.once(key, make);
   };
-  const own = inProcessVendor(resources, { ...context, once });
+  const own = inProcessVendor(resources, { ...context, once }, [honestState]);
   return (type) => (type.startsWith("honest_") ? own : cloudVendor);
 }
 

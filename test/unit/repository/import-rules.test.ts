@@ -189,7 +189,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   "provider/cluster": ["access lifecycle", "components backup", "addons autoscaling hosted", "health"],
   "provider/resources": [
     "shared",
-    "pki boot node local shard move adoption kubeconfig spec versions addon-versions",
+    "pki boot node local shard move adoption kubeconfig spec state versions addon-versions",
     "barrier pool slot composite",
     "hosted-control-plane cluster addon",
     "node-group",

@@ -7,6 +7,7 @@ import type { Attribute, AttributeType, Schema } from "../../../../provider/terr
 import { isUnknown, type ObjectValue, type Value } from "../../../../provider/terraform/framework/value.js";
 import type { CloudAttribute, CloudBlock, CloudSchema, SchemaType } from "../../fixtures/cloud-schema.js";
 import { vendorError } from "../../fixtures/vendor-diagnostic.js";
+import { nameLookups } from "./name-lookups.js";
 
 export interface VendorRules {
   /** Attributes whose change makes another object, by type; nested ones by the name of their block. */
@@ -209,7 +210,7 @@ export function fakeProvider(types: readonly { readonly name: string; readonly s
       version: "0.0.0",
       schema: { version: 0, description: "As the vendor says.", attributes: { region: option } },
       resources: types.map(({ name, schema }) => resource(name, schema)),
-      dataSources: [],
+      dataSources: nameLookups(objects).filter(({ name }) => name.split("_")[0] === types[0]?.name.split("_")[0]),
       ephemeralResources: [],
     },
     world: {

@@ -28,7 +28,9 @@ describe.each(cases)("the graph of a cluster on $title", ({ cloud, want }) => {
   });
 
   it("has a barrier that depends on every other resource, and on which nothing depends: its destroy is the first", () => {
-    expect([...(direct.get("barrier") ?? [])].sort()).toEqual([...direct.keys()].filter((name) => name !== "barrier").sort());
+    expect([...(direct.get("barrier") ?? [])].sort()).toEqual(
+      [...direct.keys()].filter((name) => name !== "barrier" && name !== "shared/state").sort(),
+    );
     for (const name of direct.keys()) expect(direct.get(name)?.has("barrier"), name).toBe(false);
   });
 

@@ -155,7 +155,8 @@ describe("machines", () => {
     const lifecycles = [{}, { disk_size: 40 }, { extra_disks: { data: { size_gib: 5 } } }].map(
       (group) => named(resourcesOf({ group }), "group/web/a/0/machine").lifecycle,
     );
-    for (const lifecycle of lifecycles) expect(lifecycle?.ignoreChanges).toEqual(["image_id", "block_device", "key_pair"]);
+    for (const lifecycle of lifecycles)
+      expect(lifecycle?.ignoreChanges).toEqual(["image_id", "block_device", "key_pair", 'metadata["honest-paas.state"]']);
   });
 
   it("carry tags in the form of each service", () => {
@@ -203,7 +204,7 @@ describe("load_balancer_provider", () => {
   it("selects the provider of a new load balancer and replaces none", () => {
     expect(balancer(withSettings({ load_balancer_provider: "amphora" }))).toMatchObject({
       args: { loadbalancer_provider: "amphora" },
-      lifecycle: { ignoreChanges: ["loadbalancer_provider"] },
+      lifecycle: { ignoreChanges: ["loadbalancer_provider", "description"] },
     });
     expect(balancer().args).not.toHaveProperty("loadbalancer_provider");
   });
@@ -261,8 +262,8 @@ describe("volume_zones", () => {
 
   it("keeps existing volumes where they are, even when it is empty or removed", () => {
     const lifecycle = (iaas: object) => named(resourcesOf(withSettings(iaas)), "cp/a/disk").lifecycle;
-    expect(lifecycle({ volume_zones: {} })).toEqual({ ignoreChanges: ["availability_zone"], preventDestroy: true });
-    expect(lifecycle({})).toEqual({ ignoreChanges: ["availability_zone"], preventDestroy: true });
+    expect(lifecycle({ volume_zones: {} })).toEqual({ ignoreChanges: ["availability_zone", "description"], preventDestroy: true });
+    expect(lifecycle({})).toEqual({ ignoreChanges: ["availability_zone", "description"], preventDestroy: true });
   });
 
   it("warns of an unused key only while a zone has no entry", () => {

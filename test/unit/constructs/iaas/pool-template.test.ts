@@ -74,7 +74,7 @@ describe.each(poolClouds)("a pool on %s", (cloud) => {
       mapped.settings,
       mapped.resources.filter(({ name }) => refsIn(template).includes(name)).map(({ args }) => args),
     ];
-    const ofWorker = refsIn(worker.args).filter((name) => !/\/boot$|^shared\/placement\//.test(name));
+    const ofWorker = refsIn(worker.args).filter((name) => !/\/boot$|^shared\/(placement\/|state$)/.test(name));
     expect(refsIn(used)).toEqual(expect.arrayContaining(ofWorker));
     expect(JSON.stringify(used)).toContain("key-ops");
     expect(JSON.stringify(used)).toContain(theirs(cloud, "group"));

@@ -54,7 +54,8 @@ describe.each(["aws", "k2"] as const)("%s", (cloud) => {
     expect(vendors.length).toBeGreaterThan(20);
     expect(vendors.flatMap((resource) => argumentProblems(schema, resource).map((problem) => `${resource.name}: ${problem}`))).toEqual([]);
     for (const { type, lifecycle } of vendors)
-      for (const name of lifecycle?.ignoreChanges ?? []) {
+      for (const path of lifecycle?.ignoreChanges ?? []) {
+        const [name = ""] = path.split("[");
         const known = schema.resources[type];
         expect(known?.attributes[name] ?? known?.blocks[name], `${type}.${name} is ignored`).toBeDefined();
       }

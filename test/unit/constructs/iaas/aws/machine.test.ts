@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { stateId } from "../../../../../constructs/iaas/ownership.js";
 import { ref } from "../../../../../constructs/iaas/resource.js";
 import { ec2, zonesOf } from "../../../../support/fixtures/ec2-cluster.js";
 
@@ -105,6 +106,7 @@ describe("a machine", () => {
       team: "platform",
       Name: `demo-web-${a}-0`,
       "honest-paas.dev/cluster": "demo",
+      "honest-paas.dev/state": stateId,
       "kubernetes.io/cluster/demo": "owned",
     });
     // the cluster's mark would let a controller take an etcd disk for a claim's

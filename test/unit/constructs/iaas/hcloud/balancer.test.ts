@@ -53,7 +53,7 @@ describe("the load balancer", () => {
   it("is in no location, which it would be replaced with", () => {
     expect(part("")?.args).toMatchObject({ network_zone: "eu-central", load_balancer_type: "lb11" });
     expect(part("")?.args).not.toHaveProperty("location");
-    expect(part("")?.lifecycle).toEqual({ preventDestroy: true });
+    expect(part("")?.lifecycle).toMatchObject({ preventDestroy: true });
     expect(part("", { iaas: { balancer_type: "lb21" } })?.args).toMatchObject({ load_balancer_type: "lb21" });
   });
 });

@@ -10,6 +10,7 @@ import { inventoryFor } from "../../../../../provider/composite/handover/managed
 import { addressOf, type StateFile, type StateResource } from "../../../../../provider/composite/handover/state-file.js";
 import { type Target, toState } from "../../../../../provider/composite/handover/to-state.js";
 import { managedClouds } from "../../../../../provider/composite/input.js";
+import { withoutStateTags } from "../../../../support/checks/two-states.js";
 import { fullSynth } from "../../../../support/fixtures/full-synth.js";
 import { applied, type HandedOver, programOf } from "../../../../support/fixtures/handed-over.js";
 
@@ -69,6 +70,11 @@ describe.each(managedClouds as readonly CloudName[])("a cluster on %s", (cloud) 
     expect(Object.keys(bundle.groups).sort()).toEqual(["batch", "web"]);
   });
 
+  it("is migrated from the stack of a release without state tags", () => {
+    const stack = withoutStateTags(old.stack) as HandedOver["stack"];
+    expect(Object.keys(bundleOf({ ...old, stack }).objects)).toEqual(Object.keys(bundle.objects));
+  });
+
   it("comes back by way of honest_cluster with the same objects at the same addresses", () => {
     const managed = fromManaged(managedState(bundle), undefined, "state");
     expect(managed.removed).toEqual(
@@ -83,8 +89,13 @@ describe.each(managedClouds as readonly CloudName[])("a cluster on %s", (cloud) 
     const after = placed(state);
     expect([...after.keys()].sort()).toEqual([...before.keys()].sort());
     for (const [address, instance] of before) {
-      const { workers: _, ...attributes } = instance?.attributes ?? {};
-      const { workers, ...now } = after.get(address)?.attributes ?? {};
+      const { workers: _, name_check: checked, ...attributes } = instance?.attributes ?? {};
+      const { workers, name_check, ...now } = after.get(address)?.attributes ?? {};
+      if (checked)
+        expect(name_check).toMatchObject({
+          found: [],
+          own: expect.objectContaining({ length: (checked as { own: unknown[] }).own.length }),
+        });
       expect(now, address).toEqual(attributes);
       expect(after.get(address)?.private, address).toBe(instance?.private);
       if (address.startsWith("honest_barrier.")) expect(Object.keys(workers as object)).toHaveLength(4);

@@ -131,7 +131,9 @@ describe.each(Object.entries(cases))("%s", (_, one) => {
   it("is made of the same resources with the same arguments and lifecycles", () => {
     const addressOf = (name: string): string => String(stack.get(name)?.address);
     const managed = [...cluster, ...groups.flat()];
-    expect([...new Set(managed.map(({ name }) => name))].sort()).toEqual([...stack.keys()].sort());
+    // managed resources look for another state's objects themselves
+    const shared = [...stack.keys()].filter((name) => !name.startsWith("name-check/"));
+    expect([...new Set(managed.map(({ name }) => name))].sort()).toEqual(shared.sort());
     for (const { name, type, data, args, lifecycle = {} } of managed) {
       const triggers = (lifecycle.replaceTriggeredBy ?? []).map(({ resource, attribute }) => `${addressOf(resource)}.${attribute}`);
       const flags = {
@@ -142,7 +144,10 @@ describe.each(Object.entries(cases))("%s", (_, one) => {
       };
       const rendered = { ...renderArgs(args, addressOf), ...(Object.keys(flags).length ? { lifecycle: flags } : {}) };
       // workers of a managed group join a cluster that is handed over, each by its own membership
-      const written = { ...stack.get(name)?.args, ...(name === "barrier" ? { workers: {}, worker_zones: undefined } : {}) };
+      const written = {
+        ...stack.get(name)?.args,
+        ...(name === "barrier" ? { workers: {}, worker_zones: undefined, name_check: undefined } : {}),
+      };
       expect(JSON.parse(JSON.stringify(rendered)), name).toEqual(written);
       expect(addressOf(name), name).toMatch(new RegExp(`^${data ? "data\\." : ""}${type}\\.`));
     }

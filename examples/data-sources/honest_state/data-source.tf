@@ -1,0 +1,5 @@
+data "honest_state" "this" {}
+
+output "state_id" {
+  value = data.honest_state.this.id
+}
