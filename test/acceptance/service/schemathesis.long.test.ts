@@ -34,7 +34,7 @@ enabled = false
 expected-statuses = ["2xx", "400", "404", "409", "422", "429"]
 
 [checks.negative_data_rejection]
-expected-statuses = ["400", "404", "415"]
+expected-statuses = ["400", "404", "413", "415"]
 
 [[operations]]
 include-operation-id = ["DeleteCluster", "DetachCluster"]
