@@ -5,6 +5,7 @@ import { join, resolve } from "node:path";
 import { addonPlans } from "./addons.js";
 import { autoscaling } from "./autoscaling.js";
 import { cluster } from "./cluster.js";
+import { files } from "./files.js";
 import { fleet } from "./fleet.js";
 import { growth } from "./growth/section.js";
 import { hostedBootstrap } from "./hosted.js";
@@ -32,6 +33,7 @@ export const sections = {
   "user-data": userData,
   synth,
   refusals,
+  files,
   fleet,
   growth,
   managed: managedClusters,

@@ -91,7 +91,7 @@ unpacked, and the service limits a request's body to 256 KiB.
 
 The error for an exceeded limit names the field, its size and the limit, and quotes nothing. Its code starts with \`limit.\` in a \`SpecError\`, and is
 \`limit-exceeded\` in Terraform. Other errors quote only the start of a long value, and at most ${limits.problems} problems are reported at once.
-[Performance](../internals/performance.md#refusals) has the time and memory that a refusal takes.
+[Performance](../internals/performance.md#refusals) has the time and memory that a refusal takes, also for [files](../internals/performance.md#files).
 `;
 
 if (!process.argv.includes("--check")) writeFileSync(target, text);

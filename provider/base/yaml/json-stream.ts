@@ -9,9 +9,15 @@ function endOfString(text: string, start: number): number {
   return at;
 }
 
+export interface JsonObject {
+  readonly line: number;
+  readonly text: string;
+  readonly value: unknown;
+}
+
 /** undefined if the text is anything else. */
-export function jsonObjects(text: string): readonly { readonly line: number; readonly value: unknown }[] | undefined {
-  const found: { line: number; value: unknown }[] = [];
+export function jsonObjects(text: string): readonly JsonObject[] | undefined {
+  const found: JsonObject[] = [];
   let start = { at: 0, line: 1 };
   let line = 1;
   let depth = 0;
@@ -29,7 +35,8 @@ export function jsonObjects(text: string): readonly { readonly line: number; rea
     depth -= 1;
     if (depth > 0) continue;
     try {
-      found.push({ line: start.line, value: parseExactJson(text.slice(start.at, at + 1)) });
+      const own = text.slice(start.at, at + 1);
+      found.push({ line: start.line, text: own, value: parseExactJson(own) });
     } catch {
       return undefined;
     }

@@ -52,6 +52,9 @@ function yamlDocuments(text: string, rulesOf: (tree: SyntaxTree) => DataRules, i
   return found;
 }
 
+/** A number beyond the range of a float is text in YAML, but would turn from JSON into null. */
+const mayOverflow = /[:,[]\s*-?(\d{300}|\d[\d.]*e\+?\d{3,}\s*[,}\]])/i;
+
 /**
  * The documents of a manifest or a values file, as kubectl and Helm read them. Aliases may expand the text to `most` characters.
  * @throws InvalidDocument
@@ -59,10 +62,13 @@ function yamlDocuments(text: string, rulesOf: (tree: SyntaxTree) => DataRules, i
 export function readDocuments(given: string, most: number, isText?: IsText): readonly ReadDocument[] {
   const text = normalized(given);
   const onAlias = aliasBudget(text, most);
-  const objects = jsonObjects(text);
+  const asYaml = (part: string) => yamlDocuments(part, () => ({ dialect: kubectlDialect, uniqueKeys: false, onAlias }), isText);
   // Only the YAML parser keeps a number's spelling, and it reads one JSON object too.
-  if (objects && !(isText && objects.length === 1)) return objects;
-  return yamlDocuments(text, () => ({ dialect: kubectlDialect, uniqueKeys: false, onAlias }), isText);
+  const objects = jsonObjects(text)?.map(({ line, text: own, value }) => ({
+    line,
+    value: isText || mayOverflow.test(own) ? asYaml(own)[0]?.value : value,
+  }));
+  return objects ?? asYaml(text);
 }
 
 /**

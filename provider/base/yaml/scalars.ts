@@ -57,7 +57,7 @@ export const kubectlDialect: Dialect = {
     const word = words.get(text);
     if (word !== undefined) return word;
     // kubectl rounds what exceeds 64 bits. Here the API server gets the digits, and decides.
-    const integer = goInteger(text) ?? (/^-?[1-9]\d{18,99}$/.test(text) ? BigInt(text) : undefined);
+    const integer = goInteger(text) ?? (/^-?[1-9]\d{18,308}$/.test(text) ? BigInt(text) : undefined);
     return integer === undefined ? (goFloat(text) ?? text) : exactInteger(integer);
   },
   key(text) {

@@ -1,5 +1,5 @@
 // Parses YAML to syntax trees with the `yaml` package, made as lenient as go-yaml: docs/decisions/0095-yaml-reader.md.
-import { Composer, type CST, type Document, type ErrorCode, Lexer, LineCounter, Parser } from "yaml";
+import { Composer, CST, type Document, type ErrorCode, Lexer, LineCounter, Parser } from "yaml";
 import { InvalidDocument } from "./error.js";
 
 /** Of one document. The parser needs some hundred bytes for a token, and one level of the call stack for a level of nesting. */
@@ -59,23 +59,34 @@ function pastedCause(text: string, offset: number): string | undefined {
 export const tooDeep = (line: number): InvalidDocument =>
   new InvalidDocument(`line ${line} is nested deeper than the limit of ${yamlLimits.depth} levels`);
 
-function* topLevelTokens(text: string, lines: LineCounter): Generator<CST.Token> {
-  const parser = new Parser(lines.addNewLine);
-  lines.addNewLine(0);
+/** A pass of its own, because the lexer alone is several times faster than the parser and keeps nothing. */
+function checkTokenCount(text: string): void {
+  // A character gives at most two tokens: a scalar has an empty one before it.
+  if (2 * text.length < yamlLimits.tokens) return;
   let count = 0;
+  let line = 1;
+  let previous = "";
   for (const lexeme of lenientLexer().lex(text)) {
-    for (const token of parser.next(lexeme)) {
-      if (token.type === "document") count = 0;
-      yield token;
-    }
-    count += 1;
-    const line = lines.lineStarts.length;
-    // besides the collections, the stack holds the document and a scalar
-    if (parser.stack.length > yamlLimits.depth + 2) throw tooDeep(line);
+    // "---" can also be a value.
+    const startsDocument = previous !== CST.SCALAR && (lexeme === CST.DOCUMENT || lexeme === "---");
+    count = startsDocument ? 0 : count + 1;
+    previous = lexeme;
+    for (let at = lexeme.indexOf("\n"); at >= 0; at = lexeme.indexOf("\n", at + 1)) line += 1;
     if (count > yamlLimits.tokens)
       throw new InvalidDocument(
         `line ${line} is past the limit of ${yamlLimits.tokens.toLocaleString("en-US")} YAML tokens in one document`,
       );
+  }
+}
+
+function* topLevelTokens(text: string, lines: LineCounter): Generator<CST.Token> {
+  checkTokenCount(text);
+  const parser = new Parser(lines.addNewLine);
+  lines.addNewLine(0);
+  for (const lexeme of lenientLexer().lex(text)) {
+    yield* parser.next(lexeme);
+    // besides the collections, the stack holds the document and a scalar
+    if (parser.stack.length > yamlLimits.depth + 2) throw tooDeep(lines.lineStarts.length);
   }
   yield* parser.end();
 }

@@ -36,6 +36,18 @@ it("keeps the digits of a manifest's whole numbers, in YAML and JSON, and in the
     }
   }));
 
+it.each([`1${"23".repeat(100)}`, "7".repeat(400), "1e999"])("keeps a number beyond 100 digits, as a number or as text", (number) => {
+  const json = `{"apiVersion":"v1","kind":"APIService","metadata":{"name":"a"},"spec":[${number}]}`;
+  for (const text of [json, `${json}\n${json.replace('"a"', '"b"')}`, `# YAML\n${json}`])
+    expect(exactJson(parseExactJson(exactJson(parseManifest(text))))).toMatch(new RegExp(`"spec":\\["?${number}"?\\]`));
+});
+
+it("keeps the spelling of a built-in addon's values in JSON objects in a row", () =>
+  expect(parseValues('{"image": 1.30}\n{"nodeSelector": {"a": 1e3}}', isBuiltInText)).toEqual({
+    image: "1.30",
+    nodeSelector: { a: "1e3" },
+  }));
+
 it("names a chart value that Helm would round, and does not show it", () =>
   forAll(wholeNumbers, (number) => {
     const read = () => JSON.stringify(parseValues(`a: {b: [${number}]}`));
