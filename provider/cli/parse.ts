@@ -29,6 +29,9 @@ export function readFlags(flags: readonly Flag[], words: readonly string[]): Fla
     if (flag.value) {
       const given = inline ?? words[++i];
       if (given === undefined || given === "") throw new UserError(`--${name} needs a value: ${flag.value}.`);
+      // Node.js has put this character in the place of each byte that is not UTF-8.
+      if (given.includes("\ufffd"))
+        throw new UserError(`--${name} is not valid UTF-8. Set the terminal's encoding to UTF-8, or rename the file.`);
       value = given;
     } else if (inline !== undefined) throw new UserError(`--${name} takes no value.`);
     values[name] = [...(seen ?? []), value];

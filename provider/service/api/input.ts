@@ -1,6 +1,8 @@
 // Validates the path, the query and the body of a request against its route.
+
 import { type TObject, type TSchema, Type } from "@sinclair/typebox";
 import { Ajv, type ValidateFunction } from "ajv";
+import { withoutRounding } from "../../base/exact-json.js";
 import { invalid, Refusal } from "../core/errors.js";
 import { checkText } from "../core/json.js";
 import { schemaProblem } from "../core/schema-problem.js";
@@ -61,7 +63,7 @@ export function bodyOf(schema: TSchema | undefined, type: string | undefined, by
     throw new ApiRefusal(415, "unsupported-media-type", "Send the body with the header Content-Type: application/json.");
   let value: unknown;
   try {
-    value = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
+    value = JSON.parse(withoutRounding(new TextDecoder("utf-8", { fatal: true }).decode(bytes)));
   } catch {
     throw invalid("The body", "is not valid JSON in UTF-8.");
   }

@@ -1,5 +1,7 @@
 // Builds an operation's input from path, query and body, and validates it against the model.
+
 import { Ajv, type ValidateFunction } from "ajv";
+import { withoutRounding } from "../../base/exact-json.js";
 import type { Json } from "../../base/json.js";
 import { invalid, Refusal } from "../core/errors.js";
 import { checkText } from "../core/json.js";
@@ -25,7 +27,7 @@ function fromBody(body: Uint8Array): Json {
   if (body.length === 0) return {};
   let value: unknown;
   try {
-    value = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(body), withoutNull);
+    value = JSON.parse(withoutRounding(new TextDecoder("utf-8", { fatal: true }).decode(body)), withoutNull);
   } catch {
     throw invalid("The body", "is not valid JSON in UTF-8.");
   }

@@ -14,8 +14,9 @@ export function merged(base: Json, over: Json): Json {
   return { ...base, ...Object.fromEntries(given) };
 }
 
-/** PostgreSQL can store neither a NUL nor half of a surrogate pair. */
+/** PostgreSQL can store neither a NUL nor half of a surrogate pair. Infinity comes from `withoutRounding`. */
 export function checkText(value: unknown, path = ""): void {
+  if (value === Number.POSITIVE_INFINITY) throw invalid(path, "has more digits than a number can hold, and would be rounded.");
   if (typeof value === "string" && /[\0\p{Cs}]/u.test(value)) throw invalid(path, "must be valid Unicode without NUL characters.");
   if (typeof value !== "object" || value === null) return;
   for (const [key, item] of Object.entries(value)) {

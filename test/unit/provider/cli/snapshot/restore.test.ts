@@ -2,7 +2,10 @@ import { createHash } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { runInNewContext } from "node:vm";
 import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
+import { fromCamel } from "../../../../../constructs/spec/casing.js";
+import { parse } from "../../../../../constructs/spec/parse.js";
 import { UserError } from "../../../../../provider/base/user-error.js";
 import type { FlagValues, Io } from "../../../../../provider/cli/command.js";
 import { snapshotRestore } from "../../../../../provider/cli/snapshot/restore.js";
@@ -44,6 +47,10 @@ describe("of a file", () => {
     expect(out).toContain('url: "http://10.0.0.1/s.db"');
     expect(out.includes("passphrase: process.env.HONEST_PAAS_PASSPHRASE")).toBe(sealed);
     expect(out).toMatch(/notAfter: "\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ"/);
+    // It is TypeScript without types, for the constructs' props.
+    const props = runInNewContext(`({ ${out} })`, { process: { env: { HONEST_PAAS_PASSPHRASE: "a passphrase of some length" } } });
+    const input = fromCamel(JSON.parse(JSON.stringify(props))) as object;
+    expect(parse({ name: "demo", version: "1.36.3", iaas: { local: {} }, ...input }).problems).toBeUndefined();
     expect(said).toContain("Everything that was written to the cluster after this snapshot is lost");
   });
 });
