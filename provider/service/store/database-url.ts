@@ -94,10 +94,10 @@ function placesOf(given: ReadonlyMap<string, string>, env: Environment): readonl
   });
 }
 
-const read = /^(host|hostaddr|port|dbname|service|ssl|sslmode|uselibpqcompat|target_session_attrs)$/;
+const read = /^(host|hostaddr|port|dbname|service|ssl|sslmode|uselibpqcompat)$/;
 /** The driver reads them from its URL. */
 const passed =
-  /^(user|password|options|(fallback_)?application_name|client_encoding|ssl(cert|key|rootcert|negotiation)|(statement|lock|query|connect)_timeout)$/;
+  /^(user|password|options|(fallback_)?application_name|client_encoding|ssl(cert|key|rootcert|negotiation)|(statement|lock|query)_timeout)$/;
 
 /** @throws UserError */
 export function parseDatabaseUrl(url: string, env: Environment = process.env): DatabaseAddress {
@@ -105,7 +105,13 @@ export function parseDatabaseUrl(url: string, env: Environment = process.env): D
   const service = own.get("service");
   const given = new Map([...(service === undefined ? [] : serviceParameters(service, env)), ...own]);
   const modes = sslModesOf(given, env);
-  if (given.get("sslrootcert") === "system") given.delete("sslrootcert");
+  if (given.get("sslrootcert") === "system") {
+    // Any public CA's certificate would pass a check without the name.
+    if ((given.get("sslmode") ?? "verify-full") !== "verify-full") throw invalid("sslrootcert=system needs sslmode=verify-full");
+    given.delete("sslrootcert");
+  }
+  // The pool always chooses the primary.
+  if (/^(any|read-write|primary)$/.test(given.get("target_session_attrs") ?? "")) given.delete("target_session_attrs");
   const user = given.get("user") || env.PGUSER || userInfo().username;
   const path = encodeURI(given.get("dbname") || env.PGDATABASE || user);
   const kept = Object.fromEntries([...given].filter(([name]) => passed.test(name)));

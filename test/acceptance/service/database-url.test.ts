@@ -90,6 +90,15 @@ it.each(["postgresql://a:hunter/2@b/c", "postgresql://a?sslmode=hunter", "postgr
   (url) => expect(() => parseDatabaseUrl(url)).toThrow(/^The database URL is invalid: (?!.*hunter)/),
 );
 
+it("refuses the system's CAs without a check of the name, as psql does, and names the parameters that have no effect", () => {
+  expect(() => parseDatabaseUrl("postgresql://a/b?sslmode=require&sslrootcert=system")).toThrow("needs sslmode=verify-full");
+  expect(parseDatabaseUrl("postgresql://a/b?sslrootcert=system&target_session_attrs=primary")).toMatchObject({
+    attempts: [expect.stringContaining("sslmode=verify-full")],
+    ignored: [],
+  });
+  expect(parseDatabaseUrl("postgresql://a/b?connect_timeout=1&target_session_attrs=standby").ignored).toHaveLength(2);
+});
+
 it("migrates on the primary, and follows a failover", async () => {
   const url = `postgresql://honest@127.0.0.1:${second},127.0.0.1:${first}/postgres`;
   const db = openDatabase(url);
