@@ -49,7 +49,7 @@ export const fields = {
     scalingConfig: honored("Default: desired 2, from 1 to 2. Quotas count maxSize."),
     diskSize: honored("In GiB. On the local cloud it is only recorded."),
     subnets: honored("Each subnet stands for one of the project's zones."),
-    instanceTypes: honored("From the project's list. Machines use the first."),
+    instanceTypes: honored("From the project's list. Machines use the first; with several, the answer has a warning in health.issues."),
     amiType: recorded("The operator sets the image."),
     nodeRole: recorded("Nodes join with bootstrap tokens."),
     labels: honored("Changed in place."),
@@ -89,7 +89,9 @@ export const fields = {
     tags,
   },
   "identity provider": {
-    oidc: honored("The operator lists the allowed issuers. Both prefixes default to the issuer's URL and #, and cannot be turned off."),
+    oidc: honored(
+      "The operator lists the allowed issuers. Both prefixes default to the issuer's URL and #, and cannot be turned off. Where EKS would use none, the answer has a warning in update.errors.",
+    ),
     tags,
   },
 } as const satisfies Record<string, Readonly<Record<string, Rule>>>;

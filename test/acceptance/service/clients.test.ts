@@ -83,15 +83,21 @@ describe("the JavaScript SDK", () => {
   it("creates, changes and upgrades a node group", async () => {
     const group = { clusterName, nodegroupName };
     const taints = [{ key: "gpu", effect: "NO_SCHEDULE" as const }];
-    const more = { version: "1.35", instanceTypes: ["t3.large"], labels: { a: "1", b: "2" }, taints };
-    await sdk.createNodegroup({ ...group, ...more, subnets: ["subnet-b", "subnet-a"], nodeRole: "arn:aws:iam::1:role/n" });
+    const more = { version: "1.35", instanceTypes: ["t3.large", "t3.small"], labels: { a: "1", b: "2" }, taints };
+    const created = await sdk.createNodegroup({
+      ...group,
+      ...more,
+      subnets: ["subnet-b", "subnet-a"],
+      nodeRole: "arn:aws:iam::1:role/n",
+    });
+    expect(created.nodegroup?.health?.issues).toMatchObject([{ message: expect.stringContaining("the first of instanceTypes, t3.large") }]);
     await eks.reaches("ACTIVE", "DescribeNodegroup", group);
     const labels = { addOrUpdateLabels: { c: "3" }, removeLabels: ["a"] };
     const change = { labels, taints: { removeTaints: taints }, scalingConfig: { desiredSize: 5, maxSize: 5 } };
     await updated(sdk.updateNodegroupConfig({ ...group, ...change }), { nodegroupName });
     await updated(sdk.updateNodegroupVersion(group), { nodegroupName });
     const { nodegroup } = await sdk.describeNodegroup(group);
-    expect(nodegroup).toMatchObject({ version: "1.36", taints: [], instanceTypes: ["t3.large"], subnets: ["subnet-b", "subnet-a"] });
+    expect(nodegroup).toMatchObject({ version: "1.36", taints: [], instanceTypes: more.instanceTypes, subnets: ["subnet-b", "subnet-a"] });
     expect([nodegroup?.labels, nodegroup?.scalingConfig]).toEqual([
       { b: "2", c: "3" },
       { minSize: 1, maxSize: 5, desiredSize: 5 },
@@ -140,7 +146,9 @@ describe("the JavaScript SDK", () => {
 
     const oidc = { identityProviderConfigName: "Staff", issuerUrl, clientId: "kubectl", groupsClaim: "groups" };
     const provider = { clusterName, identityProviderConfig: { type: "oidc", name: "Staff" } };
-    await updated(sdk.associateIdentityProviderConfig({ clusterName, oidc }));
+    const associated = sdk.associateIdentityProviderConfig({ clusterName, oidc });
+    expect((await associated).update?.errors).toMatchObject([{ errorMessage: expect.stringContaining(`get the prefix "${issuerUrl}#"`) }]);
+    await updated(associated);
     expect((await sdk.describeIdentityProviderConfig(provider)).identityProviderConfig?.oidc).toMatchObject({ ...oidc, status: "ACTIVE" });
     expect(lab.configuration("my-cluster")).toContain(`issuer_url = "${issuerUrl}"`);
     await updated(sdk.disassociateIdentityProviderConfig(provider));

@@ -69,6 +69,11 @@ it("declares the guide's projects, and creates and revokes a key", async () => {
   expect((await eksClient(service.url, key).attempt("ListClusters")).status).toBe(200);
   await must(cli("key", "revoke", "--id", key.id, "--data-dir", data));
   await until("the refusal", async () => (await eksClient(service.url, key).attempt("ListClusters")).status === 403);
+
+  const prices = "billing: {provider: a, prices: [{valid_from: 2026-01-01, currency: EUX, base_hour: null, machine_hour/typo: 1}]}";
+  writeFileSync(join(folder, "service.yaml"), `${readFileSync(join(folder, "service.yaml"), "utf8")}\n${prices}\n`);
+  const { stderr } = await must(cli(...apply));
+  for (const warning of ["not an ISO 4217 currency", "base_hour: is empty", "no project offers"]) expect(stderr).toContain(warning);
 });
 
 it("takes its database back after kill -9, keeps the profile's key, and stops the database with itself", async () => {

@@ -2,7 +2,7 @@
 import { requireIdle } from "../../clusters/change.js";
 import type { Scope } from "../../clusters/scope.js";
 import { invalid } from "../../core/errors.js";
-import type { Config, Resource } from "../../core/model.js";
+import type { Config, Issue, Resource } from "../../core/model.js";
 import { newSlug } from "../../core/names.js";
 import type { Project } from "../../core/project.js";
 import type { Inputs } from "../gen/eks.js";
@@ -31,6 +31,18 @@ function configOf({ settings }: Project, oidc: Inputs["AssociateIdentityProvider
   return { spec, recorded: oidc };
 }
 
+/** Where EKS would use no prefix. Role bindings that were written for it would match nobody. */
+function prefixWarnings({ issuerUrl, ...oidc }: Inputs["AssociateIdentityProviderConfig"]["oidc"]): readonly Issue[] {
+  const fields = [
+    ...(oidc.usernameClaim === "email" && !oidc.usernamePrefix ? ["usernamePrefix"] : []),
+    ...(oidc.groupsClaim && !oidc.groupsPrefix ? ["groupsPrefix"] : []),
+  ];
+  return fields.map((field) => ({
+    code: "default-prefix",
+    message: `Warning: oidc.${field} is not set. Unlike in EKS, these names get the prefix "${issuerUrl}#". Use it in role bindings.`,
+  }));
+}
+
 async function find(
   scope: Scope,
   input: Inputs["DescribeIdentityProviderConfig"],
@@ -53,7 +65,9 @@ export const identityProviderOperations: Operations<
       const name = checkName("oidc.identityProviderConfigName", oidc.identityProviderConfigName, 100);
       await change.createPart(cluster, { kind: "identity-provider", name, config: configOf(change.project, oidc), tags: checkTags(tags) });
       const update = { type: "AssociateIdentityProviderConfig", params: paramsOf({ IdentityProviderConfig: [{ type: "oidc", name }] }) };
-      return { ...updateView(await change.revise(cluster, cluster.config, update, true)), tags };
+      const started = await change.revise(cluster, cluster.config, update, true);
+      // EKS has no field for warnings. They are not stored, so that the update does not look failed later.
+      return { ...updateView({ ...started, issues: prefixWarnings(oidc) }), tags };
     },
   },
   DisassociateIdentityProviderConfig: {

@@ -80,6 +80,12 @@ function instanceTypes({ settings }: Project, wanted: readonly string[]): readon
   });
 }
 
+/** EKS has no field for warnings. This one is only in the answer to the create, because the group is healthy. */
+function typeWarning({ instanceTypes: [first, ...others] = [] }: Create): Json {
+  const message = `Warning: unlike in EKS, all machines have the first of instanceTypes, ${first}, even if it is sold out. (instance-types-unused)`;
+  return others.length === 0 ? {} : { health: { issues: [{ code: "Unknown", message, resourceIds: [] }] } };
+}
+
 function versionFor(cluster: Resource, { version, releaseVersion }: Pick<Create, "version" | "releaseVersion">): string {
   const patch = workerVersion(cluster, version);
   if (releaseVersion !== undefined && releaseVersion !== patch)
@@ -132,11 +138,8 @@ export const nodeGroupOperations: Operations<
       const cluster = await change.cluster(input.clusterName);
       const name = checkName("nodegroupName", input.nodegroupName);
       const config = newConfig(input, cluster, change.project);
-      return groupView(
-        cluster,
-        await change.createPart(cluster, { kind: "node-group", name, config, tags: checkTags(input.tags) }),
-        region,
-      );
+      const group = await change.createPart(cluster, { kind: "node-group", name, config, tags: checkTags(input.tags) });
+      return merged(groupView(cluster, group, region), { nodegroup: typeWarning(input) });
     },
   },
   DescribeNodegroup: {
