@@ -10,7 +10,7 @@ type Json = Readonly<Record<string, unknown>>;
 
 /** Names that follow a reference's position instead of its value. */
 const byPosition = /(endpoint-|own-security-group_)(reference-0|203-0-113-0-24|0-0-0-0-0|group-theirs-0)(_[0-9A-F]{8})?/g;
-const address = /(?:data\.)?[a-z]\w+\.demo_[\w-]+\.[\w.*]+(?:\[0\](?:\.\w+)?)?/g;
+const address = /(?:data\.)?[a-z]\w+\.demo_[\w-]+\.[\w.*]+(?:\[[0*]\](?:\.\w+)*)?/g;
 
 /** Each resource's arguments, with its references to other resources as text. */
 function argumentsOf({ json }: VariableStack): Json {
