@@ -6,7 +6,7 @@ import { stateId, withStateAt } from "../ownership.js";
 import { type Arg, present, ref, text, type VendorResource } from "../resource.js";
 
 /** Nova refuses a slash in a key. */
-const stateKey = "honest-paas.state";
+const stateKey = "honest-paas:state";
 const describing = (state: Arg): Arg => text(`${stateKey}=`, state);
 
 const subnet = "openstack_networking_subnet_v2";

@@ -82,7 +82,8 @@ describe.each(["aws", "k2"] as const)("%s against moto", (cloud) => {
     const [instance = {}] = itemsOf(reservation?.instancesSet);
     const volumes = await call<Found>("DescribeVolumes", { Filter: [{ Name: "attachment.instance-id", Value: [id] }] }, signal);
     const members = (list: unknown): readonly Fields[] => itemsOf(list as Items<Fields>);
-    const tagsOf = ({ tagSet }: Fields) => members(tagSet).filter(({ key }) => !/^(Name|aws:.*|.*\/(elastic|pool))$/.test(String(key)));
+    const tagsOf = ({ tagSet }: Fields) =>
+      members(tagSet).filter(({ key }) => !/^(Name|aws:.*|.*\/(elastic|pool|state))$/.test(String(key)));
     const sorted = (list: readonly unknown[]) => list.map((item) => JSON.stringify(item)).sort();
     return {
       ...pick(instance, ["imageId", "instanceType", "subnetId", "keyName", "sourceDestCheck", "instanceLifecycle"]),
@@ -169,7 +170,9 @@ describe("hcloud against a fake of its API", () => {
         firewalls,
         placement: (server.placement_group as Fields).type,
         networks: (server.private_net as Fields[]).map(({ network, ip }) => [network, String(ip).replace(/\.\d+$/, "")]),
-        labels: Object.fromEntries(Object.entries(server.labels as Fields).filter(([key]) => !/\/(elastic|pool|revision)$/.test(key))),
+        labels: Object.fromEntries(
+          Object.entries(server.labels as Fields).filter(([key]) => !/\/(elastic|pool|revision|state)$/.test(key)),
+        ),
       };
     };
     expect(described(id)).toEqual(described(applied.workerId));

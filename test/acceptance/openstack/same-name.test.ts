@@ -25,9 +25,9 @@ it("leaves the objects of an earlier release as they are, and recognizes them fr
 
 it("names the state in new objects, and refuses a second one", async () => {
   await s.w.apply();
-  const id = ((await s.server("demo-cp-a")).metadata as Record<string, string>)["honest-paas.state"];
+  const id = ((await s.server("demo-cp-a")).metadata as Record<string, string>)["honest-paas:state"];
   expect(id).toMatch(/^[0-9a-f]{16}$/);
   const volumes = await s.member.list("volumev3", "/volumes/detail", "volumes");
-  expect(volumes.map(({ description }) => description)).toEqual([`honest-paas.state=${id}`]);
+  expect(volumes.map(({ description }) => description)).toEqual([`honest-paas:state=${id}`]);
   await expectStatesApart(s.w);
 });

@@ -4,7 +4,7 @@ import { expect, vi } from "vitest";
 import type { Workspace } from "../programs/terraform.js";
 
 const stateId = /\$\{data\.honest_state\.[\w-]+\.id\}/;
-const tagPath = /honest-paas(\.dev)?[./]state|^description$|^field_manager\[0\]\.name$/;
+const tagPath = /honest-paas(\.dev)?[:/]state|^description$|^field_manager\[0\]\.name$/;
 
 /** A synthesized stack as releases without state tags wrote it. */
 export function withoutStateTags(stack: object): object {

@@ -1,7 +1,9 @@
 // Applies one worker and its group's pool with the cloud's own Terraform provider, so that a client gets the values that Terraform
 // would give it, and its machine can be compared with Terraform's.
+
 import { randomUUID } from "node:crypto";
-import { type Arg, isRef, isText, refsIn, type VendorResource } from "../../../constructs/iaas/resource.js";
+import { stateSource } from "../../../constructs/iaas/ownership.js";
+import { type Arg, isRef, isText, refsIn, text, type VendorResource } from "../../../constructs/iaas/resource.js";
 import { terraformJson } from "../../../constructs/iaas/terraform-json.js";
 import { toyProvider } from "../fakes/providers/toy-provider.js";
 import { type Workspace, workspace } from "../programs/terraform.js";
@@ -22,10 +24,12 @@ interface Terraform {
 
 type Pool = ReturnType<typeof poolOn>;
 
-/** Replaces the outputs of honest_boot, which needs a whole cluster, with their values. */
+/** Replaces the outputs of honest_boot, which needs a whole cluster, and of honest_state with values. */
 function withoutBoot(value: Arg, boot: Readonly<Record<string, Arg>>): Arg {
+  if (isRef(value) && value.resource === stateSource.name) return "0123456789abcdef";
+  if (isText(value)) return text(...value.parts.map((part) => (isRef(part) ? withoutBoot(part, boot) : part)));
   if (isRef(value)) return value.resource.endsWith("/boot") ? (boot[value.attribute] ?? null) : value;
-  if (typeof value !== "object" || value === null || isText(value)) return value;
+  if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map((item: Arg) => withoutBoot(item, boot));
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, withoutBoot(item, boot)]));
 }

@@ -156,7 +156,7 @@ describe("machines", () => {
       (group) => named(resourcesOf({ group }), "group/web/a/0/machine").lifecycle,
     );
     for (const lifecycle of lifecycles)
-      expect(lifecycle?.ignoreChanges).toEqual(["image_id", "block_device", "key_pair", 'metadata["honest-paas.state"]']);
+      expect(lifecycle?.ignoreChanges).toEqual(["image_id", "block_device", "key_pair", 'metadata["honest-paas:state"]']);
   });
 
   it("carry tags in the form of each service", () => {
