@@ -1,13 +1,14 @@
 // The registry of clouds, by their name under `iaas`. A cloud without an entry works with its mapping alone.
 import { aws, k2 } from "./aws/index.js";
 import { hcloud } from "./hcloud/index.js";
+import { kubevirt } from "./kubevirt/index.js";
 import { local } from "./local/index.js";
 import { openstack } from "./openstack/index.js";
 import type { Cloud } from "./shared/cloud.js";
 import { unknownVendor, type VendorFacts } from "./shared/lookups.js";
 import type { Caller, CloudAccess, MachineCloud } from "./shared/machines.js";
 
-const clouds = new Map<string, Cloud>(Object.entries({ aws, k2, openstack, hcloud, local }));
+const clouds = new Map<string, Cloud>(Object.entries({ aws, k2, openstack, hcloud, kubevirt, local }));
 
 export const cloudNamed = (name: string): Cloud => clouds.get(name) ?? {};
 

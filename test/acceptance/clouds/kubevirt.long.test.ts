@@ -11,7 +11,7 @@ import { startInstalled } from "../../../provider/resources/composite/plugins.js
 import { createVendorFactory } from "../../../provider/resources/composite/session.js";
 import { honestNodeGroup } from "../../../provider/resources/node-group/resource.js";
 import type { ObjectValue } from "../../../provider/terraform/framework/value.js";
-import { expectStatesApart, expectUntaggedKept } from "../../support/checks/two-states.js";
+import { expectStatesApart, expectUntaggedKept, inOneLine } from "../../support/checks/two-states.js";
 import { fakeHonest } from "../../support/fakes/providers/honest.js";
 import {
   type Infrastructure,
@@ -133,6 +133,13 @@ describe.each([
       "IP OvnEip OvnEip OvnSnatRule RouterLBRule SecurityGroup SecurityGroup SecurityGroup Subnet SwitchLBRule Vpc VirtualMachine VirtualMachine Secret Secret PersistentVolumeClaim",
     );
     if (name === "constructs") await expectStatesApart(w);
+    else {
+      await w.run(["workspace", "new", "second"]);
+      const { stderr } = await w.apply([], { expectFail: true });
+      expect(inOneLine(stderr)).toMatch(/Objects with these names already exist.*Nothing was changed.*cp.a.disk/);
+      expect(await w.resources()).toEqual([]);
+      await w.run(["workspace", "select", "default"]);
+    }
     const [controlPlane, worker] = await machines();
     expect(controlPlane?.metadata.labels?.["honest-paas.dev/state"]).toMatch(/^[0-9a-f]{16}$/);
     const address = at((await host.list("IP", name))[0], "spec.v4IpAddress");

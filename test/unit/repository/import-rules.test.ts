@@ -185,7 +185,7 @@ const never: readonly (readonly [string, RegExp, string])[] = [
 /** The subfolders of a folder, lowest layer first. Each imports only from lower layers; those of one layer are separated by spaces. */
 const layers: Readonly<Record<string, readonly string[]>> = {
   "provider/clients": ["kube pki s3 mirror", "helm"],
-  "provider/clouds": ["shared", "aws hcloud openstack local"],
+  "provider/clouds": ["shared", "aws hcloud kubevirt openstack local"],
   "provider/cluster": ["access lifecycle", "components backup", "addons autoscaling hosted", "health"],
   "provider/resources": [
     "shared",
