@@ -33,6 +33,8 @@ export function withStateAt(resource: VendorResource, path: string, value: Arg =
 export const withStateTags = (resources: readonly VendorResource[], { ownership }: Mapping): readonly VendorResource[] =>
   ownership ? [stateSource, ...resources.map((resource) => (resource.data ? resource : ownership.tag(resource)))] : resources;
 
+export const withoutOwnership = ({ ownership: _, ...mapping }: Mapping): Mapping => mapping;
+
 export interface NameCheck {
   readonly sources: readonly VendorResource[];
   /** honest_barrier's `name_check`. */

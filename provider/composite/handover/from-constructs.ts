@@ -2,7 +2,7 @@
 
 import { barrierName } from "../../../constructs/iaas/honest-resources.js";
 import { mapCluster } from "../../../constructs/iaas/map.js";
-import { stateSource } from "../../../constructs/iaas/ownership.js";
+import { stateSource, withoutOwnership } from "../../../constructs/iaas/ownership.js";
 import { mappingOf } from "../../../constructs/iaas/registry.js";
 import type { VendorResource } from "../../../constructs/iaas/resource.js";
 import { isAutoscaled } from "../../../constructs/spec/rules/autoscaling.js";
@@ -91,9 +91,8 @@ export function fromConstructs(state: StateFile, stack: StackJson, wanted: strin
 /** The resources as releases without these tags have synthesized them. */
 const withoutStateTags = ({ cluster, groups }: Parts): readonly VendorResource[] =>
   [cluster, ...Object.values(groups)].flatMap(({ spec, blueprint, resources }) => {
-    const { ownership: _, ...mapping } = mappingOf(spec);
     const names = new Set(resources.flatMap(({ name, data }) => (data ? [] : [name])));
-    return mapCluster(spec, blueprint, mapping).filter(({ name }) => names.has(name));
+    return mapCluster(spec, blueprint, withoutOwnership(mappingOf(spec))).filter(({ name }) => names.has(name));
   });
 
 const currentOf = (resource: StateResource | undefined): StateInstance | undefined =>

@@ -2,6 +2,7 @@
 import type { AddressBlock, SubnetBlock } from "../../../constructs/blueprint/block.js";
 import { build } from "../../../constructs/blueprint/build.js";
 import { mapCluster } from "../../../constructs/iaas/map.js";
+import { withoutOwnership } from "../../../constructs/iaas/ownership.js";
 import { mappingOf } from "../../../constructs/iaas/registry.js";
 import { type Args, refsIn, type VendorResource } from "../../../constructs/iaas/resource.js";
 import { terraformJson } from "../../../constructs/iaas/terraform-json.js";
@@ -53,7 +54,8 @@ export const isOfAddress = (address: string): boolean => address.includes(`.${ad
 /** `addresses`: the names of the floating addresses. */
 export function stackOf(input: StackInput, addresses: readonly string[]) {
   const spec = specOf(input);
-  const mapping = mappingOf(spec);
+  // The slug is unique, and a state tag would need the honest provider.
+  const mapping = withoutOwnership(mappingOf(spec));
   const blueprint = build(spec);
   const mapped = mapCluster(spec, blueprint, mapping);
   // Hetzner cannot reserve an address in a subnet, so each cluster creates subnets of its own.

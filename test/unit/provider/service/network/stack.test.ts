@@ -21,6 +21,12 @@ describe.each(["local", "openstack", "aws", "k2", "hcloud"] as const)("a project
   const state = new Map(stack.addresses.map((address, n) => [address, { attributes: attributes(n), tainted: false }]));
   const { resource } = JSON.parse(stack.configuration) as { readonly resource: Blocks };
 
+  it("uses only the providers that it requires", () => {
+    const { terraform, data = {} } = JSON.parse(stack.configuration) as { terraform: { required_providers: object }; data?: Blocks };
+    const used = new Set(Object.keys({ ...resource, ...data }).map((type) => type.split("_")[0]));
+    expect([...used]).toEqual(Object.keys(terraform.required_providers));
+  });
+
   it("has no machine, and only arguments that the cloud's provider knows", () => {
     expect(Object.keys(resource).filter((type) => /instance|server|machine|_lb|balancer|volume|disk|security|pki/.test(type))).toEqual([]);
     const problems = Object.entries(resource).flatMap(([type, all]) =>
