@@ -167,7 +167,7 @@ export interface NameLookup {
 export interface Ownership {
   /** Adds the state's ID with `withStateAt`. A resource without a place for it is returned as it is. */
   readonly tag: (resource: VendorResource) => VendorResource;
-  /** List objects that any cluster of this name has, whatever its spec. With `state`, only those tagged with it. */
+  /** List objects that show a cluster of this name, for as many specs as possible. With `state`, only those tagged with it. */
   readonly lookups: (context: Context, state: Arg) => readonly NameLookup[];
   /** Data sources that the lookups refer to. Names begin with "name-check/". */
   readonly lookupInputs?: readonly VendorResource[];
