@@ -10,6 +10,7 @@ import { gatewayArgs } from "../iaas/gateway.js";
 import { barrierName, pkiName } from "../iaas/honest-resources.js";
 import { clusterUrl } from "../iaas/map.js";
 import type { Mapping } from "../iaas/mapping.js";
+import { stateTagPaths } from "../iaas/ownership.js";
 import { mappingOf } from "../iaas/registry.js";
 import { type Arg, isRef, isText, type VendorResource } from "../iaas/resource.js";
 import { inCamel } from "../spec/casing.js";
@@ -319,7 +320,8 @@ export class Cluster extends Construct implements ICluster {
     return { honest: own(), cloud: cloud ?? cloudDefault() };
   }
 
-  private createElement({ name, type, lifecycle, data }: VendorResource): Element | DataElement {
+  private createElement(resource: VendorResource): Element | DataElement {
+    const { name, type, lifecycle, data } = resource;
     const path = name.split("/");
     const now = () => this.resource(name);
     const scope = this.folder(path.slice(0, -1));
@@ -334,6 +336,7 @@ export class Cluster extends Construct implements ICluster {
     return new Element(scope, id, {
       ...common,
       ...(lifecycle ? { lifecycle } : {}),
+      ignoredUnlessOverridden: stateTagPaths(resource),
       replaceTriggeredBy: () =>
         (now().lifecycle?.replaceTriggeredBy ?? []).map(({ resource, attribute }) => `${this.element(resource).address}.${attribute}`),
       refusal: (path) => refusal(path, this.model.outline(name) ?? now(), this.mapping),

@@ -2,6 +2,7 @@
 // that every resource has its provider.
 import { TerraformDataSource, TerraformProvider, TerraformResource } from "cdktf";
 import type { Construct } from "constructs";
+import { stepsOfPath } from "../iaas/ownership.js";
 import type { OverrideValue } from "./override.js";
 import { providerSource, version } from "./package.js";
 
@@ -16,6 +17,8 @@ export interface ElementConfig {
     readonly preventDestroy?: boolean;
     readonly ignoreChanges?: readonly string[];
   };
+  /** Paths of `ignoreChanges` that are ignored only while they hold the generated value. */
+  readonly ignoredUnlessOverridden?: readonly string[];
   /** Expressions, evaluated at synth. */
   readonly replaceTriggeredBy?: () => readonly string[];
   readonly provider?: IProvider | undefined;
@@ -70,8 +73,18 @@ export class Element extends TerraformResource {
     const all = [...new Set([...this.config.dependsOn(), ...(this.dependsOn ?? [])])];
     const meta = super.terraformMetaArguments;
     const triggers = this.config.replaceTriggeredBy?.() ?? [];
-    const lifecycle = triggers.length ? { lifecycle: { ...meta.lifecycle, replaceTriggeredBy: triggers } } : {};
+    const changes = { ...(triggers.length ? { replaceTriggeredBy: triggers } : {}), ...this.remainingIgnored() };
+    const lifecycle = Object.keys(changes).length ? { lifecycle: { ...meta.lifecycle, ...changes } } : {};
     return { ...meta, ...lifecycle, dependsOn: all.length ? all : undefined };
+  }
+
+  /** Without this, a changed override of an argument that holds the state's ID would never reach an existing object. */
+  private remainingIgnored(): { readonly ignoreChanges?: readonly string[] } {
+    const overridden = (this.config.ignoredUnlessOverridden ?? []).filter(
+      (path) => stepsOfPath(path).reduce((at, step) => at?.[step], this.rawOverrides) !== undefined,
+    );
+    const ignored = this.lifecycle?.ignoreChanges;
+    return overridden.length && Array.isArray(ignored) ? { ignoreChanges: ignored.filter((path) => !overridden.includes(path)) } : {};
   }
 
   protected override synthesizeAttributes(): Record<string, unknown> {

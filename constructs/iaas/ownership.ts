@@ -1,7 +1,7 @@
 // Tags each new cloud object with the ID of the Terraform state that creates it, and finds the objects of other states that have the
 // cluster's name. See docs/decisions/0094-ownership.md.
 import type { Context, Mapping, Ownership } from "./mapping.js";
-import { type Arg, type Args, ref, type VendorResource } from "./resource.js";
+import { type Arg, type Args, isRef, isText, ref, refsIn, type VendorResource } from "./resource.js";
 
 export const stateSource: VendorResource = { type: "honest_state", name: "shared/state", data: true, args: {} };
 export const stateId = ref(stateSource.name, "id");
@@ -29,6 +29,13 @@ export function withStateAt(resource: VendorResource, path: string, value: Arg =
     lifecycle: { ...resource.lifecycle, ignoreChanges: ignored.includes(String(steps[0])) ? ignored : [...ignored, path] },
   };
 }
+
+/** The paths that `withStateAt` added to a resource's `ignoreChanges`. */
+export const stateTagPaths = ({ args, lifecycle }: VendorResource): readonly string[] =>
+  (lifecycle?.ignoreChanges ?? []).filter((path) => {
+    const value = stepsOfPath(path).reduce<Arg | undefined>((at, step) => (at as Args | undefined)?.[step], args) ?? null;
+    return (isRef(value) || isText(value)) && refsIn(value).includes(stateSource.name);
+  });
 
 export const withStateTags = (resources: readonly VendorResource[], { ownership }: Mapping): readonly VendorResource[] =>
   ownership ? [stateSource, ...resources.map((resource) => (resource.data ? resource : ownership.tag(resource)))] : resources;

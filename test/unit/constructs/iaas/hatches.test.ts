@@ -116,3 +116,19 @@ describe.each(clouds)("on %s", (cloud) => {
     for (const { name, type: of, args } of takes) expect(JSON.stringify(args), `${name} (${of})`).toContain("platform");
   });
 });
+
+it.each(["override", "addOverride"] as const)("an argument that holds the state's ID is no longer ignored after %s", (method) => {
+  const { cluster, json } = made("openstack", {});
+  const { disk, machine } = cluster.controlPlane("a");
+  const written = ({ terraformResourceType, friendlyUniqueId }: typeof disk) =>
+    json().resource?.[terraformResourceType]?.[friendlyUniqueId];
+  expect(written(disk)?.lifecycle).toMatchObject({ ignore_changes: ["availability_zone", "description"] });
+  const ofMachine = written(machine)?.lifecycle;
+
+  disk[method]("description", "etcd of the shop");
+  disk[method]("availability_zone", "other");
+  machine[method]("metadata.team", "shop");
+
+  expect(written(disk)).toMatchObject({ description: "etcd of the shop", lifecycle: { ignore_changes: ["availability_zone"] } });
+  expect(written(machine)?.lifecycle).toEqual(ofMachine);
+});
