@@ -2,7 +2,7 @@
 import { join, resolve } from "node:path";
 import { type Figures, figures, ratios, word } from "./figures.js";
 import { output } from "./process.js";
-import type { Limit, Section } from "./section.js";
+import { type Section, worst } from "./section.js";
 import { table } from "./table.js";
 
 interface Run {
@@ -50,11 +50,6 @@ function caseOf(name: string, runs: readonly Run[], against: readonly Run[]): Ca
   };
 }
 
-function worst(what: string, all: readonly Figures[], most: number, unit = ""): readonly Limit[] {
-  const [found] = [...all].sort((a, b) => b.median - a.median);
-  return found ? [{ what, figure: word(found, 1), value: found.median, most, unit }] : [];
-}
-
 const rows = (cases: readonly Case[]) =>
   cases.map((one) => [one.name, one.mib.toFixed(1), word(one.cpuMs, 0), word(one.cpu, 1), word(one.peakMib, 0), word(one.memory, 1)]);
 
@@ -90,7 +85,7 @@ export const files: Section<FileCosts> = {
       "any file: peak memory",
       [...data.read, ...data.refused].map(({ peakMib }) => peakMib),
       1_024,
-      " MiB",
+      { unit: " MiB" },
     ),
   ],
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Figures, figures, ratios, word } from "./figures.js";
 import { output } from "./process.js";
-import type { Limit, Section } from "./section.js";
+import { type Section, worst } from "./section.js";
 import { table } from "./table.js";
 
 interface Run {
@@ -35,13 +35,6 @@ async function run(name: string, signal: AbortSignal): Promise<Run> {
   }
 }
 
-function worst(cases: readonly Case[], what: "cpu" | "memory", title: string, most: number): readonly Limit[] {
-  const [found] = cases.map((one) => one[what]).sort((a, b) => b.median - a.median);
-  return found
-    ? [{ what: `refusal, ${title}: worst case ÷ a small synth`, figure: word(found, 2), value: found.median, most, unit: "" }]
-    : [];
-}
-
 export const refusals: Section<readonly Case[]> = {
   title: "Refusals",
 
@@ -64,7 +57,20 @@ export const refusals: Section<readonly Case[]> = {
   },
 
   // The goal is 2 s and 200 MB, where a small synth takes 0.6 s and 90 MiB.
-  limits: (cases) => [...worst(cases, "cpu", "CPU time", 3), ...worst(cases, "memory", "peak memory", 2)],
+  limits: (cases) => [
+    ...worst(
+      "refusal, CPU time: worst case ÷ a small synth",
+      cases.map(({ cpu }) => cpu),
+      3,
+      { digits: 2 },
+    ),
+    ...worst(
+      "refusal, peak memory: worst case ÷ a small synth",
+      cases.map(({ memory }) => memory),
+      2,
+      { digits: 2 },
+    ),
+  ],
 
   page: (cases) =>
     `A CDKTF app whose spec is past the [limits](../reference/limits.md) or full of mistakes, against one with a valid cluster of two nodes. The figures

@@ -1,5 +1,7 @@
 // A section of the benchmark: a measurement, its description and its limits. Results are plain data, so that the page can be
 // regenerated from the last run's file.
+import { type Figures, word } from "./figures.js";
+
 export interface Tools {
   /** Multiplies the section's default number of repetitions. */
   readonly rounds: number | undefined;
@@ -16,6 +18,12 @@ export interface Limit {
   readonly value: number;
   readonly most: number;
   readonly unit: string;
+}
+
+/** The limit for the case with the highest median; none without cases. */
+export function worst(what: string, all: readonly Figures[], most: number, { digits = 1, unit = "" } = {}): readonly Limit[] {
+  const [found] = [...all].sort((a, b) => b.median - a.median);
+  return found ? [{ what, figure: word(found, digits), value: found.median, most, unit }] : [];
 }
 
 export interface Section<T> {

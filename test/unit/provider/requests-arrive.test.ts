@@ -1,4 +1,5 @@
 // A command's argument and a request's body arrive as typed, or are refused by name. values-arrive.test.ts has the files.
+
 import { Type } from "@sinclair/typebox";
 import fc from "fast-check";
 import { expect, it } from "vitest";
@@ -7,14 +8,8 @@ import { readFlags } from "../../../provider/cli/parse.js";
 import { bodyOf } from "../../../provider/service/api/input.js";
 import { inputOf } from "../../../provider/service/aws/input.js";
 import type { RawRequest } from "../../../provider/service/aws/signature.js";
+import { forAll } from "../../support/checks/for-all.js";
 import { textLikeScalars, wholeNumbers } from "../../support/fixtures/scalars.js";
-
-function forAll<T>(values: fc.Arbitrary<T>, holds: (value: T) => void): void {
-  fc.assert(
-    fc.property(values, (value) => void holds(value)),
-    { numRuns: 300, seed: Number(process.env.HONEST_SEED ?? 1) },
-  );
-}
 
 const awkward = fc.constantFrom("\0", "\ud800", "\ufffd", "\ufeff", '"', "\\", "\n", " ", "=", "--a", "9007199254740993", "e\u0301");
 const texts = fc

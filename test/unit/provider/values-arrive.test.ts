@@ -1,4 +1,5 @@
 // A value arrives as typed, or is refused by name. test/acceptance/addons/like-helm.test.ts follows values to a real API server.
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,17 +16,11 @@ import { formatDecimal, parseDecimal } from "../../../provider/fleet/billing/dec
 import { parsePricing } from "../../../provider/fleet/billing/prices.js";
 import { checkComposed } from "../../../provider/service/core/json.js";
 import { parseDeclaration } from "../../../provider/service/tenancy/declaration.js";
+import { forAll } from "../../support/checks/for-all.js";
 import { textLikeScalars, wholeNumbers } from "../../support/fixtures/scalars.js";
 
 const cwd = mkdtempSync(join(tmpdir(), "hp-values-"));
 afterAll(() => rmSync(cwd, { recursive: true }));
-
-function forAll<T>(values: fc.Arbitrary<T>, holds: (value: T) => void, numRuns = 200): void {
-  fc.assert(
-    fc.property(values, (value) => void holds(value)),
-    { numRuns, seed: Number(process.env.HONEST_SEED ?? 1) },
-  );
-}
 
 it("keeps the digits of a manifest's whole numbers, in YAML and JSON, and in the stored rendering", () =>
   forAll(wholeNumbers, (number) => {
