@@ -11,6 +11,8 @@ export interface ExecOptions {
   readonly timeoutMs?: number;
   /** Its standard input. @default empty */
   readonly input?: string;
+  /** The user and group that it runs as, which only root may choose. @default this process's */
+  readonly account?: { readonly uid: number; readonly gid: number } | undefined;
 }
 
 export interface Finished {
@@ -23,9 +25,10 @@ export interface Finished {
 
 /** Resolves for any exit status. Rejects only if the program cannot be started, or `signal` is aborted. */
 export function execute(program: string, args: readonly string[], options: ExecOptions = {}): Promise<Finished> {
-  const { cwd, env, signal, timeoutMs: timeout, input = "" } = options;
+  const { cwd, env, signal, timeoutMs: timeout, input = "", account } = options;
+  const settings = { cwd, env, signal, timeout, maxBuffer: Number.POSITIVE_INFINITY, ...account };
   return new Promise((resolve, reject) => {
-    const child = execFile(program, args, { cwd, env, signal, timeout, maxBuffer: Number.POSITIVE_INFINITY }, (error, stdout, stderr) => {
+    const child = execFile(program, args, settings, (error, stdout, stderr) => {
       if (typeof error?.code === "string") reject(error);
       else resolve({ status: child.exitCode, signal: child.signalCode, stdout, stderr });
     });

@@ -14,7 +14,7 @@ export interface RequestOptions {
   readonly env?: Environment;
   /** Milliseconds without data after which it fails. @default no limit */
   readonly idleMs?: number;
-  readonly signal: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Resolves when the response's headers have arrived. Follows no redirect. */
@@ -36,3 +36,7 @@ export async function sendRequest(url: URL, { method, headers, body, ca, env, id
     request.on("error", fail).end(body);
   });
 }
+
+/** A request that ignores the proxy variables and has a connection of its own, for a server on this host or the local cloud. */
+export const sendDirectly = (url: URL, options: Partial<Omit<RequestOptions, "env">> = {}): Promise<IncomingMessage> =>
+  sendRequest(url, { method: "GET", ...options, headers: { ...options.headers, connection: "close" }, env: {} });

@@ -1,8 +1,9 @@
 // The stages of demo --full: a visit counter that keeps its count on a volume, behind a load balancer, and the nodes' metrics.
+
 import { existsSync } from "node:fs";
-import { get } from "node:http";
 import { text } from "node:stream/consumers";
 import { componentImages } from "../../../constructs/spec/component-images.js";
+import { sendDirectly } from "../../base/net/request.js";
 import type { KubeClient } from "../../clients/kube/client.js";
 import { specAs, statusAs } from "../../clients/kube/kinds.js";
 import { type KubeObject, keyOf } from "../../clients/kube/object.js";
@@ -90,16 +91,8 @@ async function showVolume(client: KubeClient, { limitMs, signal }: Limits): Prom
   return `claim ${name} is mounted from ${csi?.volumeHandle ?? volumeName}`;
 }
 
-/** Not fetch: a proxy setting must not apply to a loopback address. */
 const visit = (url: string, signal: AbortSignal): Promise<string> =>
-  withTimeLimit(
-    5000,
-    signal,
-    (limit) =>
-      new Promise<string>((done, fail) => {
-        get(url, { agent: false, signal: limit }, (response) => text(response).then(done, fail)).on("error", fail);
-      }),
-  );
+  withTimeLimit(5000, signal, async (limit) => text(await sendDirectly(new URL(url), { signal: limit })));
 
 async function showBalancer(client: KubeClient, { limitMs, signal }: Limits): Promise<string> {
   const { url, body } = await poll({ what: `a response through the load balancer of ${name}`, limitMs, signal }, async () => {

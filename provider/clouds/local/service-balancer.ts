@@ -1,6 +1,7 @@
 // The load balancer of a Service: an HAProxy container with an address in the cluster's network, and its ports published on the Docker host.
-import { get } from "node:http";
+
 import { text } from "node:stream/consumers";
+import { sendDirectly } from "../../base/net/request.js";
 import { chooseAddress } from "./address.js";
 import type { BalancerInfo, BalancerRequest } from "./api/protocol.js";
 import { putFiles } from "./archive.js";
@@ -90,13 +91,9 @@ function create(core: Core, spec: ServiceBalancerSpec, old: Row | undefined): Pr
 
 /** null if HAProxy does not answer. */
 const loadedRevision = (host: string, port: number): Promise<string | null> =>
-  new Promise((resolve) => {
-    const failed = (): void => resolve(null);
-    get({ host, port, agent: false, signal: AbortSignal.timeout(2_000) }, (answer) => text(answer).then(resolve, failed)).on(
-      "error",
-      failed,
-    );
-  });
+  sendDirectly(new URL(`http://${host}:${port}`), { signal: AbortSignal.timeout(2_000) })
+    .then(text)
+    .catch(() => null);
 
 /** HAProxy ignores the reload signal while it starts or reloads, so the signal is repeated until the new revision answers. */
 async function load(core: Core, id: string, address: string, config: ServiceHaproxy, running: boolean): Promise<void> {

@@ -1,11 +1,33 @@
 // Copies checkpoints and journals to an HTTP endpoint before each change in the cloud, for a host whose disk may be lost with it. The copy
 // is always the folder at one instant, so continuing from it is the same as continuing after a kill at that instant.
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { sendDirectly } from "../../base/net/request.js";
 import { VendorProblem } from "../../terraform/shim/vendor.js";
 import { dataPath } from "./paths.js";
 
 export const replicaVariable = "HONEST_PAAS_CHECKPOINT_URL";
+
+/** Why the endpoint has not taken the body; null if it has. */
+async function post(url: string, body: string): Promise<string | null> {
+  try {
+    const answer = await sendDirectly(new URL(url), {
+      method: "POST",
+      body,
+      headers: { "content-type": "application/json" },
+      idleMs: 300_000,
+    });
+    await text(answer);
+    const status = answer.statusCode ?? 0;
+    return status < 300 ? null : `it answered with status ${status}`;
+  } catch (cause) {
+    // The error's message may quote the URL, which can hold a token.
+    const { code, name } = cause as NodeJS.ErrnoException;
+    return `it did not answer (${code ?? name})`;
+  }
+}
 
 /** The body of a POST. */
 export interface CheckpointChanges {
@@ -53,11 +75,7 @@ export function createReplica(url: string, root: string): () => Promise<void> {
     const body = JSON.stringify(changesSince(sent, now));
     sent = null;
     // Sent even without changes: by refusing it, the endpoint stops a run that has lost its right to the cluster.
-    const problem = await fetch(url, { method: "POST", body, headers: { "content-type": "application/json" }, redirect: "error" }).then(
-      async (answer) => (await answer.arrayBuffer()) && (answer.ok ? null : `it answered with status ${answer.status}`),
-      // The error's message may quote the URL, which can hold a token.
-      (cause: Error) => `it did not answer (${(cause.cause as NodeJS.ErrnoException | undefined)?.code ?? cause.name})`,
-    );
+    const problem = await post(url, body);
     if (problem !== null)
       throw new VendorProblem(
         "Cannot copy the apply checkpoint",

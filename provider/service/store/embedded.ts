@@ -1,5 +1,4 @@
 // The embedded database: a PostgreSQL server in the data directory, which listens only on a Unix socket in a private folder.
-import { execFile, execFileSync } from "node:child_process";
 import {
   chmodSync,
   chownSync,
@@ -13,12 +12,10 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { promisify } from "node:util";
 import type { Environment } from "../../base/environment.js";
+import { type ExecOptions, outputOf } from "../../base/exec.js";
 import { UserError } from "../../base/user-error.js";
 import { findPostgres, oldestPostgres, type Postgres } from "./postgres-programs.js";
-
-const exec = promisify(execFile);
 
 export interface EmbeddedOptions {
   /** The data directory of the service. */
@@ -36,15 +33,12 @@ export interface Embedded {
   stop(): Promise<void>;
 }
 
-type Account = { readonly uid: number; readonly gid: number } | undefined;
-
 /** PostgreSQL refuses to run as root. An existing database keeps its owner. */
-function accountFor(home: string): Account {
+async function accountFor(home: string): Promise<ExecOptions["account"]> {
   if (process.getuid?.() !== 0) return undefined;
   if (existsSync(home) && statSync(home).uid !== 0) return { uid: statSync(home).uid, gid: statSync(home).gid };
   const name = /^postgres:/m.test(readFileSync("/etc/passwd", "utf8")) ? "postgres" : "nobody";
-  const id = (flag: string): number => Number(execFileSync("id", [flag, name], { encoding: "utf8" }));
-  return { uid: id("-u"), gid: id("-g") };
+  return { uid: Number(await outputOf("id", ["-u", name])), gid: Number(await outputOf("id", ["-g", name])) };
 }
 
 function checkReachable(folder: string): void {
@@ -58,8 +52,8 @@ function checkReachable(folder: string): void {
 async function choose({ folder, env, install }: EmbeddedOptions, data: string): Promise<Postgres> {
   const prefix = join(folder, "conda");
   const needed = existsSync(data) ? Number(readFileSync(join(data, "PG_VERSION"), "utf8")) : undefined;
-  if (needed === undefined && !env.HONEST_PAAS_POSTGRES && findPostgres(env, prefix).length === 0) await install?.(prefix);
-  const chosen = findPostgres(env, prefix).find(({ major }) => needed === undefined || major === needed);
+  if (needed === undefined && !env.HONEST_PAAS_POSTGRES && (await findPostgres(env, prefix)).length === 0) await install?.(prefix);
+  const chosen = (await findPostgres(env, prefix)).find(({ major }) => needed === undefined || major === needed);
   if (chosen) return chosen;
   const what = needed === undefined ? `PostgreSQL ${oldestPostgres} or newer` : `PostgreSQL ${needed}, which created ${data},`;
   const where = env.HONEST_PAAS_POSTGRES ? ` in ${env.HONEST_PAAS_POSTGRES} (HONEST_PAAS_POSTGRES)` : "";
@@ -79,7 +73,7 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<Embedded>
     throw new UserError(
       `The data directory ${folder} has too long a path for a Unix socket. Choose one of at most 80 bytes with --data-dir.`,
     );
-  const account = accountFor(home);
+  const account = await accountFor(home);
   mkdirSync(folder, { recursive: true });
   // Its mode is about to change, which must never happen to a folder such as /tmp.
   const foreign = existsSync(home) ? undefined : readdirSync(folder).find((name) => !/^(serve\.lock|conda$|keys$|lost\+found$)/.test(name));
@@ -92,11 +86,11 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<Embedded>
   if (account) chownSync(home, account.uid, account.gid);
 
   const run = (program: string, args: readonly string[]) =>
-    exec(join(postgres.bin, program), args, { ...account, cwd: home, env: { PATH: "/usr/bin:/bin", LC_ALL: "C" } });
+    outputOf(join(postgres.bin, program), args, { account, cwd: home, env: { PATH: "/usr/bin:/bin", LC_ALL: "C" } });
   const must = (program: string, args: readonly string[]) =>
     run(program, args).catch((cause: Error) => {
       const tail = existsSync(log) ? readFileSync(log, "utf8").trim().split("\n").slice(-5).join("\n") : "";
-      throw new UserError(`The embedded PostgreSQL failed. ${cause.message.trim()}\n${tail}`.trim());
+      throw new UserError(`The embedded PostgreSQL failed in ${program}. ${cause.message.trim()}\n${tail}`.trim());
     });
 
   if (!existsSync(data)) {
@@ -106,7 +100,10 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<Embedded>
     await must("initdb", ["-D", partial, "-U", "honest", "-A", "trust", "-E", "UTF8", "--no-locale"]);
     renameSync(partial, data);
   }
-  const running = await run("pg_ctl", ["status", "-D", data]).then(Boolean, () => false);
+  const running = await run("pg_ctl", ["status", "-D", data]).then(
+    () => true,
+    () => false,
+  );
   if (!running) {
     const socket = `"${home.replaceAll('"', '""')}"`.replace(/['\\]/g, "$&$&");
     writeFileSync(join(data, "postgresql.auto.conf"), `listen_addresses = ''\nunix_socket_directories = '${socket}'\nport = 5432\n`);

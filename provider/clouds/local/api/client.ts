@@ -1,6 +1,7 @@
-// The client of the local cloud API. It uses node:http, because undici would add a fifth to the manager's memory.
-import { type IncomingMessage, request } from "node:http";
+// The client of the local cloud API.
+
 import { json } from "node:stream/consumers";
+import { sendDirectly } from "../../../base/net/request.js";
 import type { ApiProblem, BalancerInfo, BalancerRequest, DiskInfo } from "./protocol.js";
 
 export interface ApiFailure extends ApiProblem {
@@ -32,11 +33,12 @@ const part = encodeURIComponent;
 export function localApi(url: string, token: () => string): LocalApi {
   const call: LocalApi["call"] = async <T>(method: string, path: string, body?: unknown, signal?: AbortSignal): Promise<ApiResult<T>> => {
     try {
-      const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-        const headers = { authorization: `Bearer ${token()}`, "content-type": "application/json" };
-        const sent = request(url, { method, path, headers, agent: false, timeout: timeoutMs, signal }, resolve);
-        sent.on("timeout", () => sent.destroy(new Error(`no response in ${timeoutMs / 1000} s`)));
-        sent.on("error", reject).end(body === undefined ? undefined : JSON.stringify(body));
+      const answer = await sendDirectly(new URL(path, url), {
+        method,
+        headers: { authorization: `Bearer ${token()}`, "content-type": "application/json" },
+        body: body === undefined ? undefined : JSON.stringify(body),
+        idleMs: timeoutMs,
+        signal,
       });
       const status = answer.statusCode ?? 0;
       const value = await json(answer);
