@@ -42,7 +42,7 @@ const rows: readonly Row[] = [
   ["All values of a spec", limits.values, "values"],
   ["Nesting, in a spec; an object must not contain itself", limits.depth, "levels"],
   [
-    "A file of certificates or a key: `--ca`, `--tls-cert`, `--tls-key`, `--pki-folder`, `DOCKER_CERT_PATH`, `OS_CACERT`, a kubeconfig's",
+    "A file of certificates or a key: `--ca`, `--tls-cert`, `--tls-key`, `--pki-folder`, `DOCKER_CERT_PATH`, `OS_CACERT`, a kubeconfig's, a database URL's",
     fileLimits.certificates,
     "MiB",
   ],
@@ -53,7 +53,8 @@ const rows: readonly Row[] = [
   ["The fleet file", fileLimits.fleet, "MiB"],
   ["The file of `serve apply`", fileLimits.service, "MiB"],
   ["The version file of `upgrade`", fileLimits.version, "MiB"],
-  ["One [YAML](yaml.md) document", yamlLimits.tokens, "YAML tokens"],
+  ["One [YAML](yaml.md) or JSON document", yamlLimits.tokens, "YAML tokens"],
+  ["A YAML or JSON file", yamlLimits.documents, "documents"],
   ["Nesting, in a YAML or JSON document", yamlLimits.depth, "levels"],
   ["A state, stack or bundle file, for `handover`", fileLimits.state, "MiB"],
   [
@@ -80,6 +81,7 @@ The constructs check these limits at synth, and the provider at \`terraform vali
 |---|---:|---|
 ${rows.map(([what, most, unit]) => `| ${what} | ${formatCount(most)} | ${unit} |`).join("\n")}
 
+Files that Terraform or honest-paas wrote (the local state, checkpoints, journals) have only Node.js's limit of 512 MiB, so that they always open.
 The size of a YAML text includes what its aliases stand for. Many fields have a stricter format; see the [constructs reference](constructs.md). Each \`honest_node_group\` is checked by itself, so in HCL the
 sums over a cluster are not enforced. The [cloud](../clouds/index.md) also limits a machine's compressed user-data, which the plan checks.
 \`addNodeGroup\` builds each group as it is added, so it refuses a sum only after the work for the groups that fit.

@@ -94,7 +94,7 @@ class Conversion {
   }
 
   private scalar(node: Scalar.Parsed): Plain {
-    const text = String(node.value);
+    const text = this.tree.textOf(node);
     if (isPlain(node)) return this.plain(text);
     if (node.tag === `${standardTag}binary`) return this.binary(node, text.replace(/\s/g, ""));
     const fits = node.tag?.startsWith(standardTag) ? fitsTag[node.tag] : undefined;

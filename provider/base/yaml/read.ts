@@ -7,8 +7,9 @@ import { UserError } from "../user-error.js";
 import { type DataRules, dataOf } from "./data.js";
 import { InvalidDocument } from "./error.js";
 import { jsonObjects } from "./json-stream.js";
+import { lenientLexer } from "./lexer.js";
 import { coreDialect, kubectlDialect } from "./scalars.js";
-import { lenientLexer, type SyntaxTree, syntaxTrees } from "./syntax.js";
+import { type SyntaxTree, syntaxTrees } from "./syntax.js";
 import { type IsText, withTextFields } from "./text-fields.js";
 
 export interface ReadDocument {

@@ -31,6 +31,12 @@ function goInteger(text: string): bigint | undefined {
   return size < 2n ** (sign === "+" ? 63n : 64n) ? size : undefined;
 }
 
+/** What kubectl reads as a float and rounds: more than 64 bits, or a leading zero that is not octal. Here the API server gets the digits. */
+function longDecimal(text: string): bigint | undefined {
+  const digits = text.replace(/(?!^)_/g, "");
+  return /^[-+]?\d{16,309}$/.test(digits) ? BigInt(digits) : undefined;
+}
+
 function goFloat(text: string): number | undefined {
   // After a leading dot, Go's own rule applies: an underscore stands between two digits.
   const digits = text.replace(text.startsWith(".") ? /(?<=\d)_(?=\d)/g : /(?!^)_/g, "");
@@ -56,8 +62,7 @@ export const kubectlDialect: Dialect = {
   value(text) {
     const word = words.get(text);
     if (word !== undefined) return word;
-    // kubectl rounds what exceeds 64 bits. Here the API server gets the digits, and decides.
-    const integer = goInteger(text) ?? (/^-?[1-9]\d{18,308}$/.test(text) ? BigInt(text) : undefined);
+    const integer = goInteger(text) ?? longDecimal(text);
     return integer === undefined ? (goFloat(text) ?? text) : exactInteger(integer);
   },
   key(text) {

@@ -1,38 +1,28 @@
 // Parses YAML to syntax trees with the `yaml` package, made as lenient as go-yaml: docs/decisions/0095-yaml-reader.md.
-import { Composer, CST, type Document, type ErrorCode, Lexer, LineCounter, Parser } from "yaml";
+import { Composer, CST, type Document, type ErrorCode, LineCounter, Parser, type Scalar } from "yaml";
 import { InvalidDocument } from "./error.js";
+import { lenientLexer } from "./lexer.js";
 
-/** Of one document. The parser needs some hundred bytes for a token, and one level of the call stack for a level of nesting. */
-export const yamlLimits = { tokens: 1_500_000, depth: 500 } as const;
+/** `tokens` and `depth` are those of one document. The parser needs some hundred bytes for a token, and one level of the call stack for a level of nesting. */
+export const yamlLimits = { tokens: 1_500_000, depth: 500, documents: 100_000 } as const;
 
 export interface SyntaxTree {
   /** Every scalar in it is a string. */
   readonly document: Document.Parsed;
   readonly lineOf: (offset: number) => number;
+  /** A scalar's value, with go-yaml's escapes. */
+  readonly textOf: (node: Scalar.Parsed) => string;
 }
 
-/** What the package declares private. */
-interface LexerState {
-  indentNext: number;
-  parseQuotedScalar(): Generator<string, unknown>;
-  parseFlowCollection(): Generator<string, unknown>;
-}
-
-/** go-yaml ignores indentation inside quotes and brackets, and many published manifests rely on that. */
-export function lenientLexer(): Lexer {
-  const lexer = new Lexer();
-  const state = lexer as unknown as LexerState;
-  for (const name of ["parseQuotedScalar", "parseFlowCollection"] as const) {
-    const strict = state[name].bind(state);
-    state[name] = function* (): Generator<string, unknown> {
-      const required = state.indentNext;
-      state.indentNext = 0;
-      const next = yield* strict();
-      state.indentNext = required;
-      return next;
-    };
-  }
-  return lexer;
+/** go-yaml has the escape \', and keeps the empty lines after an escaped line break, which the package folds. */
+function scalarText(text: string, { type, value, range }: Scalar.Parsed): string {
+  const typed = type === "QUOTE_DOUBLE" ? text.slice(range[0], range[1]) : "";
+  if (!/\\['\r\n]/.test(typed)) return String(value);
+  const source = typed.replace(/\\(?:\r?\n(?:[ \t]*\r?\n)*|.)/g, (escaped) => {
+    const emptyLines = escaped.split("\n").length - 2;
+    return emptyLines > 0 ? `${"\\n".repeat(emptyLines)}\\\n` : escaped.replace("\\'", "'");
+  });
+  return CST.resolveAsScalar({ type: "double-quoted-scalar", offset: 0, indent: 0, source }).value;
 }
 
 const causes: Partial<Record<ErrorCode, string>> = {
@@ -59,6 +49,11 @@ function pastedCause(text: string, offset: number): string | undefined {
 export const tooDeep = (line: number): InvalidDocument =>
   new InvalidDocument(`line ${line} is nested deeper than the limit of ${yamlLimits.depth} levels`);
 
+const pastLimit = (line: number, most: number, what: string): InvalidDocument =>
+  new InvalidDocument(`line ${line} is past the limit of ${most.toLocaleString("en-US")} ${what}`);
+export const tooManyTokens = (line: number): InvalidDocument => pastLimit(line, yamlLimits.tokens, "YAML tokens in one document");
+export const tooManyDocuments = (line: number): InvalidDocument => pastLimit(line, yamlLimits.documents, "documents");
+
 /** A pass of its own, because the lexer alone is several times faster than the parser and keeps nothing. */
 function checkTokenCount(text: string): void {
   // A character gives at most two tokens: a scalar has an empty one before it.
@@ -72,10 +67,7 @@ function checkTokenCount(text: string): void {
     count = startsDocument ? 0 : count + 1;
     previous = lexeme;
     for (let at = lexeme.indexOf("\n"); at >= 0; at = lexeme.indexOf("\n", at + 1)) line += 1;
-    if (count > yamlLimits.tokens)
-      throw new InvalidDocument(
-        `line ${line} is past the limit of ${yamlLimits.tokens.toLocaleString("en-US")} YAML tokens in one document`,
-      );
+    if (count > yamlLimits.tokens) throw tooManyTokens(line);
   }
 }
 
@@ -100,6 +92,7 @@ export function* syntaxTrees(text: string): Generator<SyntaxTree> {
   const onError = (at: number | readonly number[] | { offset: number }, code: ErrorCode, _message?: string, warning?: boolean): void => {
     if (warning) return;
     const offset = typeof at === "number" ? at : "offset" in at ? at.offset : (at[0] ?? 0);
+    if (code === "BAD_DQ_ESCAPE" && text.startsWith("\\'", offset)) return;
     const cause = pastedCause(text, offset) ?? causes[code] ?? code.toLowerCase().replaceAll("_", " ");
     first ??= new InvalidDocument(`line ${lineOf(offset)} is not valid YAML (${cause})`);
     throw first;
@@ -108,12 +101,15 @@ export function* syntaxTrees(text: string): Generator<SyntaxTree> {
   Object.assign(composer, { onError });
   // Text that belongs to no document shows only after the document before it, which is therefore held back.
   let held: readonly SyntaxTree[] = [];
+  let documents = 0;
   for (const token of topLevelTokens(text, lines)) {
+    if (token.type === "document") documents += 1;
+    if (documents > yamlLimits.documents) throw tooManyDocuments(lineOf(token.offset));
     if (token.type === "error") onError(token, "UNEXPECTED_TOKEN");
     if (token.type === "document") yield* held;
     if (token.type !== "document" && token.type !== "directive") continue;
     const composed = [...composer.next(token), ...composer.end()];
-    if (token.type === "document") held = composed.map((document) => ({ document, lineOf }));
+    if (token.type === "document") held = composed.map((document) => ({ document, lineOf, textOf: (node) => scalarText(text, node) }));
   }
   yield* held;
 }

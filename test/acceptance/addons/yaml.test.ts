@@ -48,6 +48,8 @@ it.each<[string, string | Buffer, number]>([
   ["CR", object("spec:\n  a: |\n    b\n    c\n").replaceAll("\n", "\r"), 1],
   ["a block scalar without a last line break", object("spec: |\n  a"), 1],
   ["a comment right after a quote", object('spec: "a"# b\n'), 1],
+  ["a dash inside brackets", object("spec: [[-, a], [kubectl, apply, -f, -], [a: b, -], {a: -, b: -}]\n"), 1],
+  ["an alias as a key", object("spec:\n  a: &a name\n  *a: |\n    text\n  b: {*a: 1}\n  c:\n    *a:\n      d: 1\n"), 1],
   ["UTF-16LE", Buffer.from(`\ufeff${one}`, "utf16le"), 1],
   ["UTF-16BE", Buffer.from(`\ufeff${one}`, "utf16le").swap16(), 1],
 ])("reads %s as kubectl does", (name, content, count) => compareWithKubectl(content, Array(count).fill(name)));

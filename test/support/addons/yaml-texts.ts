@@ -36,8 +36,11 @@ const words = fc.array(fc.constantFrom("a", "b: c", "# d", "- e", "{", "]", "é"
 /** Inside quotes and brackets, a line may have any indentation. */
 const gap = fc.constantFrom(" ", " ", "\n", "\n ", "\n\n", "\n      ", "\r\n");
 
+const onlyInDoubleQuotes: readonly string[] = ["\\'", "\\\\'", "\\\n x", "\\\n\nx", " \\\r\n \r\n\n  x", "\\\\\n\nx"];
+
 const quoted = fc
-  .tuple(fc.constantFrom("'", '"'), words, gap, fc.constantFrom("", "\\n", "\\u00e9", "\\t", "\\x41", "\\\\"))
+  .tuple(fc.constantFrom("'", '"'), words, gap, fc.constantFrom("", "\\n", "\\u00e9", "\\t", "\\x41", "\\\\", ...onlyInDoubleQuotes))
+  .filter(([quote, , , escaped]) => quote === '"' || !onlyInDoubleQuotes.includes(escaped))
   .map(([quote, parts, between, escaped]) => `${quote}${parts.join(between)}${escaped}${quote}`);
 
 const scalar = fc.oneof({ weight: 4, arbitrary: plain }, quoted, tagged, fc.constantFrom("~", "null", "Null"));
@@ -66,11 +69,16 @@ const inline = fc.tuple(fc.oneof(scalar, scalar, flow, fc.constant("")), fc.cons
 );
 
 const block = fc
-  .tuple(fc.constantFrom("|", ">", "|-", ">-", "|+", "|2"), words, fc.constantFrom("", " ", "\t"), fc.constantFrom("", "\n"))
+  .tuple(
+    fc.constantFrom("|", ">", "|-", ">-", "|+", "|2", "|1", ">1-"),
+    words,
+    fc.constantFrom("", " ", "\t"),
+    fc.option(fc.nat(4), { freq: 2 }),
+  )
   .map(
-    ([header, lines, extra, end]): Node =>
+    ([header, lines, extra, lastSpaces]): Node =>
       (indent) =>
-        ` ${header}\n${["first", ...lines.map((line) => line && extra + line)].map((line) => `${pad(indent + 2)}${line}\n`).join("")}${end}`,
+        ` ${header}\n${["first", ...lines.map((line) => line && extra + line)].map((line) => `${pad(indent + 2)}${line}\n`).join("")}${lastSpaces === null ? "" : `${pad(indent + lastSpaces)}\n`}`,
   );
 
 const pick = (names: readonly string[], n: number): string => `*${names[n % names.length]}`;

@@ -21,6 +21,12 @@ describe("manifests and values", () => {
     ["1234e567", "1234e567"],
     ['"yes"', "yes"],
     ["~", null],
+    ["012345678901234567891", 12345678901234567891n],
+    ["+123_456789012345678901", 123456789012345678901n],
+    ["09007199254740993", 9007199254740993n],
+    ["[-, -]", ["-", "-"]],
+    ['"a\\\'b\\\n\nc"', "a'b\nc"],
+    ["|2\n    a\n   \n", "  a\n \n"],
     ["!!binary aGk=", "hi"],
     ["'{\n\"b\": 1\n}'", '{ "b": 1 }'],
     ["[b,\nc]", ["b", "c"]],
@@ -90,6 +96,13 @@ describe("limits", () => {
     const doubling = Array.from({ length: 60 }, (_, n) => `k${n + 1}: &k${n + 1} [*k${n}, *k${n}]\n`);
     expect(() => readDocuments(`k0: &k0 []\n${doubling.join("")}`, most)).toThrow("past the limit of 1,000,000 characters");
   });
+
+  it.each(["{}", "--- 1\n"])("refuses more than 100,000 documents of %j", (document) =>
+    expect(() => readDocuments(document.repeat(100_001), 16 * most)).toThrow("past the limit of 100,000 documents"),
+  );
+
+  it("counts the tokens of JSON too", () =>
+    expect(() => readDocuments(`{"a":[${"{},".repeat(500_000)}{}]}`, 16 * most)).toThrow("past the limit of 1,500,000 YAML tokens"));
 
   const lists = (levels: number, inner = ""): string => `${"[".repeat(levels)}${inner}${"]".repeat(levels)}`;
 
