@@ -28,9 +28,11 @@ function decoded(text: string): string {
 }
 
 function parametersOf(url: string): Map<string, string> {
-  const [whole, user = "", password = "", hosts = "", dbname = "", query = ""] =
-    /^postgres(?:ql)?:\/\/(?:([^:/?]*)(?::([^/]*))?@)?([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/s.exec(url) ?? [];
+  // As in libpq, the first "@" may follow a "?" in the password. The driver also allows more of them, but none in the query.
+  const [whole, credentials = "", hosts = "", dbname = "", query = ""] =
+    /^postgres(?:ql)?:\/\/(?:([^:/?@]*(?::[^/@]*)?(?:@[^/?@]*)*)@)?([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/s.exec(url) ?? [];
   if (whole === undefined) throw invalid('it does not start with "postgresql://"');
+  const [, user = "", password = ""] = /^([^:]*):?(.*)$/s.exec(credentials) ?? [];
   const places = hosts.split(",").map((place) => /^(?:\[([^\]]+)\]|([^:[]*))(?::(.*))?$/.exec(place) ?? ["", "", "", "?"]);
   const host = places.map(([, bracketed, name]) => decoded(bracketed ?? name ?? "")).join(",");
   const port = places.map(([, , , number = ""]) => number).join(",");
@@ -110,10 +112,17 @@ export function parseDatabaseUrl(url: string, env: Environment = process.env): D
     if ((given.get("sslmode") ?? "verify-full") !== "verify-full") throw invalid("sslrootcert=system needs sslmode=verify-full");
     given.delete("sslrootcert");
   }
+  // The driver would read them without a limit, and fail with a stack trace.
+  for (const [name, file] of given)
+    if (/^ssl(cert|key|rootcert)$/.test(name) && file !== "") readNamedInput(file, "certificates", `The database URL's ${name}`);
   // The pool always chooses the primary.
   if (/^(any|read-write|primary)$/.test(given.get("target_session_attrs") ?? "")) given.delete("target_session_attrs");
   const user = given.get("user") || env.PGUSER || userInfo().username;
-  const path = encodeURI(given.get("dbname") || env.PGDATABASE || user);
+  const database = given.get("dbname") || env.PGDATABASE || user;
+  // The driver takes the name only from a URL's path, where it decodes neither of these and resolves dots.
+  if (/[?#]|(^|\/)\.\.?(\/|$)/.test(database))
+    throw invalid('the driver cannot open a database that has "?" or "#" in its name, or is called "." or ".."; rename it');
+  const path = encodeURI(database);
   const kept = Object.fromEntries([...given].filter(([name]) => passed.test(name)));
   const attempts = placesOf(given, env).flatMap(({ host, port }) =>
     // PostgreSQL has no TLS on a socket.

@@ -70,6 +70,7 @@ it.each(
     `postgresql://honest@127.0.0.1:${first}/postgres?sslmode=verify-ca&sslrootcert=${home}/data/server.crt`,
     `postgresql://honest@db.invalid:${first}/postgres?hostaddr=127.0.0.1&sslmode=disable`,
     `postgresql://honest@[::1]:${first},127.0.0.1:${second},127.0.0.1:${first}/postgres?target_session_attrs=read-write`,
+    `postgresql://honest@127.0.0.1:${first}?dbname=postgres&application_name=a@b`,
     "postgresql://?service=shop",
   ].map((url, n) => [n, url] as const),
 )("connects as libpq does with URL %i", async (_, url) => {
@@ -85,10 +86,15 @@ it("refuses a certificate for another name with verify-full, and reports a wrong
   await expect(query(`postgresql://dave:wrong@127.0.0.1:${first}/postgres`)).rejects.toThrow(/password authentication failed/);
 });
 
-it.each(["postgresql://a:hunter/2@b/c", "postgresql://a?sslmode=hunter", "postgresql://a,b?port=1,2,3", "postgresql://?service=hunter"])(
-  "refuses %s without quoting it",
-  (url) => expect(() => parseDatabaseUrl(url)).toThrow(/^The database URL is invalid: (?!.*hunter)/),
-);
+it.each([
+  "postgresql://a/hunter%23b",
+  "postgresql://a/hunter%3Fb",
+  "postgresql://a?dbname=hunter/..",
+  "postgresql://a:hunter/2@b/c",
+  "postgresql://a?sslmode=hunter",
+  "postgresql://a,b?port=1,2,3",
+  "postgresql://?service=hunter",
+])("refuses %s without quoting it", (url) => expect(() => parseDatabaseUrl(url)).toThrow(/^The database URL is invalid: (?!.*hunter)/));
 
 it("refuses the system's CAs without a check of the name, as psql does, and names the parameters that have no effect", () => {
   expect(() => parseDatabaseUrl("postgresql://a/b?sslmode=require&sslrootcert=system")).toThrow("needs sslmode=verify-full");
@@ -98,6 +104,9 @@ it("refuses the system's CAs without a check of the name, as psql does, and name
   });
   expect(parseDatabaseUrl("postgresql://a/b?connect_timeout=1&target_session_attrs=standby").ignored).toHaveLength(2);
 });
+
+it("names a certificate file that is missing", () =>
+  expect(() => parseDatabaseUrl(`postgresql://a/b?sslrootcert=${root}/none`)).toThrow("sslrootcert cannot be read: ENOENT"));
 
 it("migrates on the primary, and follows a failover", async () => {
   const url = `postgresql://honest@127.0.0.1:${second},127.0.0.1:${first}/postgres`;
