@@ -112,9 +112,10 @@ describe.each([
     const { stdout } = await must(oldProject.tool("adopt", "check", "--endpoint", old.endpoint, "--pki-folder", "pki", "--json"));
     const checked = JSON.parse(stdout) as { readonly spec: Props; readonly warnings: readonly Finding[] };
     expect(checked.warnings.map(({ code }) => code)).toEqual(["names.lost", "proxy.mode", "kubelet.self_signed", "kubelet.settings"]);
-    // maxPods is a flag of the kubelets, and in no ConfigMap
+    // maxPods and the labels are flags of the kubelets, and in no ConfigMap; the one eviction threshold turns the others off
+    const thresholds = ["imagefs.available", "imagefs.inodesFree", "memory.available", "nodefs.available", "nodefs.inodesFree"];
     expect(checked.warnings.at(-1)?.message).toContain(
-      ": evictionHard.nodefs.available, featureGates.KubeletInUserNamespace, imageGCHighThresholdPercent, maxPods.",
+      `: --node-labels, ${thresholds.map((name) => `evictionHard.${name}`).join(", ")}, featureGates.KubeletInUserNamespace, imageGCHighThresholdPercent, maxPods.`,
     );
     const component_flags = { "kube-apiserver.event-ttl": "2h", "etcd.quota-backend-bytes": "3000000000" };
     expect(checked.spec).toMatchObject({ version: "1.36.3", control_plane: { component_flags } });

@@ -15,6 +15,10 @@ export interface CallOptions {
   /** @default 15000 */
   readonly timeoutMs?: number | undefined;
 }
+export interface RawOptions extends CallOptions {
+  /** The Accept header. @default "application/json" */
+  readonly accept?: string;
+}
 export interface ApplyOptions extends CallOptions {
   /** @default "honest-paas" */
   readonly fieldManager?: string | undefined;
@@ -55,7 +59,7 @@ export interface KubeClient {
   /** POST to a subresource: "eviction". */
   post(key: ObjectKey, subresource: string, body: unknown, options?: CallOptions): Promise<Outcome<unknown>>;
   /** GET of a path that is no object: "/readyz". */
-  raw(path: string, options?: CallOptions): Promise<Outcome<string>>;
+  raw(path: string, options?: RawOptions): Promise<Outcome<string>>;
   close(): Promise<void>;
 }
 
@@ -170,7 +174,7 @@ export function clientOver(transport: Transport, endpoint: string): KubeClient {
       return json({ method: "POST", path: `${path.value}/${subresource}`, body: exactJson(body) }, call);
     },
     async raw(path, call) {
-      const answer = await send({ method: "GET", path }, call);
+      const answer = await send({ method: "GET", path, ...(call?.accept ? { accept: call.accept } : {}) }, call);
       return answer.ok ? ok(answer.value.text) : answer;
     },
     close: () => transport.close(),

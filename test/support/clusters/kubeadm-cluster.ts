@@ -51,7 +51,7 @@ export function terraformed(dir = mkdtempSync(join(tmpdir(), "hp-adoption-"))): 
 
 const kubeletUnit = `[Service]
 EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
-ExecStart=/usr/local/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml --max-pods=120 $KUBELET_KUBEADM_ARGS
+ExecStart=/usr/local/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml --max-pods=120 --node-labels=rack=a $KUBELET_KUBEADM_ARGS
 Restart=always
 RestartSec=2
 `;

@@ -5,7 +5,7 @@ import { parse } from "../../../../constructs/spec/parse.js";
 import { wordProblem } from "../../../../constructs/spec/problem.js";
 import { defaultVersion, isSupported, parseVersion, pinsOf, supportedVersionsText } from "../../../../constructs/spec/version.js";
 import { sortFlags } from "./flags.js";
-import { changedKubeletSettings } from "./kubelet-settings.js";
+import { changedKubeletFlags, changedKubeletSettings } from "./kubelet-settings.js";
 import { kubeletNames, sortNames } from "./names.js";
 import { type Component, etcdAddresses, flagsOf, type Survey } from "./survey.js";
 
@@ -208,7 +208,8 @@ export function warnings(found: Survey): readonly Finding[] {
   const unread = found.nodes.filter(({ ready, kubelet }) => ready && kubelet === null).map(({ name }) => name);
   const { barePods, localVolumes, proxyMode, corefile } = found;
   const configs = [found.kubelet, ...found.nodes.flatMap(({ kubelet }) => (kubelet ? [kubelet] : []))];
-  const kubelet = [...new Set(configs.flatMap((config) => changedKubeletSettings(config, dnsAddressOf(found))))].sort();
+  const settings = configs.flatMap((config) => changedKubeletSettings(config, dnsAddressOf(found)));
+  const kubelet = [...new Set([...settings, ...found.nodes.flatMap(({ kubeletFlags }) => changedKubeletFlags(kubeletFlags))])].sort();
   return [
     ...when(
       lost.length > 0,

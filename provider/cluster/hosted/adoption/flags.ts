@@ -2,7 +2,7 @@
 import { hostedFlagProblems } from "../../../../constructs/spec/rules/hosted-flags.js";
 import type { Component, Survey } from "./survey.js";
 
-const kubeconfigs = ["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig", "bind-address"];
+const kubeconfigs = ["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig"];
 
 /** Paths and addresses of the old machines, and flags that findings.ts judges. */
 const ownFlags: Readonly<Record<Component, readonly string[]>> = {
@@ -10,7 +10,6 @@ const ownFlags: Readonly<Record<Component, readonly string[]>> = {
     "advertise-address",
     "bind-address",
     "client-ca-file",
-    "secure-port",
     "etcd-cafile",
     "etcd-certfile",
     "etcd-keyfile",
@@ -75,12 +74,15 @@ const defaults: Readonly<Record<string, string>> = {
   "kube-apiserver.requestheader-extra-headers-prefix": "X-Remote-Extra-",
   "kube-apiserver.requestheader-group-headers": "X-Remote-Group",
   "kube-apiserver.requestheader-username-headers": "X-Remote-User",
+  "kube-apiserver.secure-port": "6443",
   "kube-apiserver.service-account-lookup": "true",
   "kube-apiserver.storage-backend": "etcd3",
   "kube-controller-manager.allocate-node-cidrs": "true",
+  "kube-controller-manager.bind-address": "127.0.0.1",
   "kube-controller-manager.cluster-name": "kubernetes",
   "kube-controller-manager.leader-elect": "true",
   "kube-controller-manager.use-service-account-credentials": "true",
+  "kube-scheduler.bind-address": "127.0.0.1",
   "kube-scheduler.leader-elect": "true",
   "etcd.metrics": "basic",
   "kube-apiserver.authorization-mode": "Node,RBAC",

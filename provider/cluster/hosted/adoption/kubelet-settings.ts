@@ -5,7 +5,7 @@ import defaults from "./kubelet-defaults.json" with { type: "json" };
 
 /** New nodes set these for their own machine, or findings.ts judges them. */
 const ownSettings =
-  /^(apiVersion|kind|cgroupDriver|clusterDomain|containerRuntimeEndpoint|failCgroupV1|failSwapOn|providerID|resolvConf|tlsCertFile|tlsPrivateKeyFile|rotateCertificates|serverTLSBootstrap|staticPodPath|authentication\.x509\.clientCAFile)$/;
+  /^(apiVersion|kind|cgroupDriver|clusterDomain|containerRuntimeEndpoint|failCgroupV1|failSwapOn|providerID|tlsCertFile|tlsPrivateKeyFile|rotateCertificates|serverTLSBootstrap|staticPodPath|authentication\.x509\.clientCAFile)$/;
 
 /** kubeadm prints every duration and logging option, with zero for those that are not set. */
 const isUnset = (path: string, value: unknown): boolean =>
@@ -16,10 +16,34 @@ function leaves(value: unknown, path: string): readonly (readonly [string, unkno
   return Object.entries(value).flatMap(([name, inner]) => leaves(inner, path ? `${path}.${name}` : name));
 }
 
+/** New nodes use their own machine's resolvers too. */
+const hostResolvers: readonly unknown[] = ["/etc/resolv.conf", "/run/systemd/resolve/resolv.conf"];
+
+/** Setting one threshold turns the others off. */
+function droppedThresholds({ evictionHard, mergeDefaultEvictionSettings }: Readonly<Record<string, unknown>>): readonly string[] {
+  if (!isRecord(evictionHard) || mergeDefaultEvictionSettings === true) return [];
+  const given = leaves(evictionHard, "evictionHard").map(([path]) => path);
+  return Object.keys(defaults).filter((path) => path.startsWith("evictionHard.") && !given.includes(path));
+}
+
 /** Names only. `dnsAddress` is that of the cluster's DNS Service. */
 export function changedKubeletSettings(config: Readonly<Record<string, unknown>>, dnsAddress: string | null): readonly string[] {
   const usual: Readonly<Record<string, unknown>> = { ...defaults, clusterDNS: dnsAddress };
-  return leaves(config, "")
-    .filter(([path, value]) => !ownSettings.test(path) && !isUnset(path, value) && String(usual[path]) !== String(value))
-    .map(([path]) => path);
+  const isUsual = (path: string, value: unknown): boolean =>
+    path === "resolvConf" ? hostResolvers.includes(value) : String(usual[path]) === String(value);
+  const changed = leaves(config, "").filter(([path, value]) => !ownSettings.test(path) && !isUnset(path, value) && !isUsual(path, value));
+  return [...changed.map(([path]) => path), ...droppedThresholds(config)];
 }
+
+/** The flags that matter to workloads and have no field in the configuration, with their defaults. */
+const onlyFlags: Readonly<Record<string, string>> = {
+  "cloud-provider": "",
+  "image-credential-provider-config": "",
+  "node-labels": "",
+  "root-dir": "/var/lib/kubelet",
+  "runtime-cgroups": "",
+  "seccomp-default": "false",
+};
+
+export const changedKubeletFlags = (flags: Readonly<Record<string, unknown>>): readonly string[] =>
+  Object.entries(onlyFlags).flatMap(([name, usual]) => ((flags[name] ?? usual) === usual ? [] : `--${name}`));

@@ -1,7 +1,7 @@
 // Reads how a kubeadm cluster is set up. The flags come from the static pods, because kubeadm's ConfigMap misses edits of the manifests.
 import { inParallel } from "../../../base/parallel.js";
 import { charactersOf, readDocuments } from "../../../base/yaml/read.js";
-import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
+import type { CallOptions, KubeClient, RawOptions } from "../../../clients/kube/client.js";
 import { specAs, statusAs } from "../../../clients/kube/kinds.js";
 import { markerFrom, markerKey } from "../../../clients/kube/marker.js";
 import { configMap, type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
@@ -28,6 +28,8 @@ export interface SurveyedNode {
   readonly addresses: readonly string[];
   /** The configuration that its kubelet runs with, flags included; null if the API server cannot reach it. */
   readonly kubelet: Readonly<Record<string, unknown>> | null;
+  /** Every flag of its kubelet, set or not; empty before Kubernetes 1.36, which does not serve them. */
+  readonly kubeletFlags: Readonly<Record<string, unknown>>;
 }
 
 export interface Survey {
@@ -57,7 +59,10 @@ const isReady = ({ status }: KubeObject): boolean =>
   list(record(status).conditions).some((one) => record(one).type === "Ready" && record(one).status === "True");
 const versionIn = (text: string | null): string => /(\d+\.\d+\.\d+)[^:]*$/.exec((text ?? "").split("@")[0] ?? "")?.[1] ?? "unknown";
 
-/** A repeated flag's values are joined by commas, as Kubernetes reads its list flags. */
+/** Those of the list flags that are carried or judged. Their repetitions add up; of any other flag, the last one counts. */
+const listFlags =
+  /^(api-audiences|authorization-mode|controllers|(en|dis)able-admission-plugins|etcd-servers(-overrides)?|feature-gates|kubelet-preferred-address-types|requestheader-(?!client-ca-file).*|runtime-config|service-account-(issuer|key-file)|tls-cipher-suites|vmodule|watch-cache-sizes)$/;
+
 function flagsIn(words: readonly string[]): Readonly<Record<string, string>> {
   const flags = new Map<string, string>();
   for (const [n, word] of words.entries()) {
@@ -65,7 +70,7 @@ function flagsIn(words: readonly string[]): Readonly<Record<string, string>> {
     if (name === undefined) continue;
     const next = words[n + 1];
     const value = inline ?? (next === undefined || next.startsWith("-") ? "true" : next);
-    flags.set(name, flags.has(name) ? `${flags.get(name)},${value}` : value);
+    flags.set(name, flags.has(name) && listFlags.test(name) ? `${flags.get(name)},${value}` : value);
   }
   return Object.fromEntries(flags);
 }
@@ -82,16 +87,22 @@ function staticPod(pod: KubeObject): readonly StaticPod[] {
   return [{ component, node: specAs("Pod", pod).nodeName ?? "", ready: isReady(pod), version: versionIn(image), flags }];
 }
 
+type RunningKubelet = Pick<SurveyedNode, "kubelet" | "kubeletFlags">;
+
 /** Kubespray, patches and flags configure each kubelet by itself, so kubeadm's ConfigMap does not show what it runs with. */
-async function kubeletOf(client: KubeClient, node: KubeObject, call: CallOptions): Promise<SurveyedNode["kubelet"]> {
-  if (!isReady(node)) return null;
-  const answer = await client.raw(`/api/v1/nodes/${node.metadata.name}/proxy/configz`, { ...call, timeoutMs: 5_000 });
-  const config = answer.ok ? document(answer.value)?.kubeletconfig : undefined;
-  return config === undefined ? null : record(config);
+async function kubeletOf(client: KubeClient, node: KubeObject, call: CallOptions): Promise<RunningKubelet> {
+  const page = async (name: string, options: RawOptions = {}) => {
+    const answer = await client.raw(`/api/v1/nodes/${node.metadata.name}/proxy/${name}`, { ...call, ...options, timeoutMs: 5_000 });
+    return answer.ok ? document(answer.value) : null;
+  };
+  const config = isReady(node) ? (await page("configz"))?.kubeletconfig : undefined;
+  if (config === undefined) return { kubelet: null, kubeletFlags: {} };
+  const flagz = await page("flagz", { accept: "application/json;g=config.k8s.io;v=v1beta1;as=Flagz" });
+  return { kubelet: record(config), kubeletFlags: record(flagz?.flags) };
 }
 
-const surveyedNode = (node: KubeObject, kubelet: SurveyedNode["kubelet"]): SurveyedNode => ({
-  kubelet,
+const surveyedNode = (node: KubeObject, kubelet: RunningKubelet): SurveyedNode => ({
+  ...kubelet,
   name: node.metadata.name,
   controlPlane: isControlPlane(node),
   ready: isReady(node),

@@ -20,6 +20,7 @@ interface Changes {
   readonly served?: string;
   /** What each kubelet runs with; null if it cannot be reached. */
   readonly kubelet?: object | null;
+  readonly kubeletFlags?: object;
 }
 
 const status = { conditions: [{ type: "Ready", status: "True" }], nodeInfo: { kubeletVersion: "v1.36.3" } };
@@ -38,7 +39,16 @@ const usualFlags: Readonly<Record<string, readonly string[]>> = {
   etcd: ["--initial-advertise-peer-urls=https://192.0.2.10:2380"],
 };
 
-async function check({ flags = {}, images = {}, without, configMaps, more = [], served = tokenKey, kubelet = {} }: Changes = {}) {
+async function check({
+  flags = {},
+  images = {},
+  without,
+  configMaps,
+  more = [],
+  served = tokenKey,
+  kubelet = {},
+  kubeletFlags,
+}: Changes = {}) {
   const isGiven = (component: string, flag: string) => flags[component]?.some((one) => one.split("=")[0] === flag.split("=")[0]);
   const pods = Object.entries(usualFlags).map(([component, usual]): KubeObject => {
     const image = images[component] ?? `registry.example.com:5000/${component}:${component === "etcd" ? "3.6.8-0" : "v1.36.3"}`;
@@ -63,8 +73,11 @@ async function check({ flags = {}, images = {}, without, configMaps, more = [], 
   const client = {
     list: async (_: string, kind: string) => ok(objects.filter((object) => object.kind === kind)),
     get: async ({ name }: ObjectKey) => ok(data[name] && { data: data[name] }),
-    raw: async (path: string) =>
-      path.endsWith("/configz") ? { ok: kubelet !== null, value: JSON.stringify({ kubeletconfig: kubelet }) } : ok(jwksOf(served)),
+    async raw(path: string) {
+      if (path.endsWith("/configz")) return { ok: kubelet !== null, value: JSON.stringify({ kubeletconfig: kubelet }) };
+      if (path.endsWith("/flagz")) return { ok: kubeletFlags !== undefined, value: JSON.stringify({ flags: kubeletFlags }) };
+      return ok(jwksOf(served));
+    },
   } as unknown as KubeClient;
   const checked = await checkAdoption(client, tokenKey, {});
   if (!checked.ok) throw new Error(checked.failure.message);
@@ -194,6 +207,30 @@ it("names every kubelet setting that kubeadm does not set", async () => {
   expect(await warned({ ...kubeadm, clusterDNS: ["169.254.25.10"], maxPods: 250, serializeImagePulls: false })).toMatchObject([
     { code: "kubelet.settings", message: expect.stringContaining(": clusterDNS, maxPods, serializeImagePulls.") },
   ]);
+});
+
+it("names a resolver file, eviction thresholds that are off, and flags without a field", async () => {
+  const { warnings } = await check({
+    kubelet: {
+      resolvConf: "/etc/corp.conf",
+      evictionHard: { "memory.available": "100Mi", "nodefs.available": "10%", "nodefs.inodesFree": "5%" },
+    },
+    kubeletFlags: { "root-dir": "/data/kubelet", "cloud-provider": "", "hostname-override": "cp" },
+  });
+  expect(warnings).toMatchObject([
+    { message: expect.stringContaining(": --root-dir, evictionHard.imagefs.available, evictionHard.imagefs.inodesFree, resolvConf.") },
+  ]);
+});
+
+it("names other listeners, and reads a repeated flag as its component does", async () => {
+  const repeated = "event-ttl=1h event-ttl=2h feature-gates=A=true feature-gates=B=false";
+  const { found } = await check({
+    flags: { "kube-apiserver": flagsIn(`secure-port=8443 ${repeated}`), "kube-controller-manager": flagsIn("bind-address=0.0.0.0") },
+  });
+  expect(sortFlags(found)).toMatchObject({
+    carried: { "kube-apiserver.event-ttl": "2h", "kube-apiserver.feature-gates": "A=true,B=false" },
+    lost: ["kube-apiserver.secure-port", "kube-controller-manager.bind-address"],
+  });
 });
 
 describe("finds", () => {
