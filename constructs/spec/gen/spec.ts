@@ -472,7 +472,7 @@ export interface OidcIssuerProps {
    */
   readonly groupsPrefix?: string | undefined;
   /**
-   * Claims that a token must have, with their exact string values. "true" and "false" also match a boolean claim, such as email_verified.
+   * Claims that a token must have, with their exact string values. "true" and "false" also match a boolean claim, such as email_verified, and a whole number of up to 15 digits a numeric one.
    * Effect of a change: in place.
    */
   readonly requiredClaims?: Readonly<Record<string, string>> | undefined;
@@ -2382,7 +2382,7 @@ export interface OidcIssuerInput {
    */
   readonly groups_prefix?: string | undefined;
   /**
-   * Claims that a token must have, with their exact string values. "true" and "false" also match a boolean claim, such as email_verified.
+   * Claims that a token must have, with their exact string values. "true" and "false" also match a boolean claim, such as email_verified, and a whole number of up to 15 digits a numeric one.
    * Effect of a change: in place.
    */
   readonly required_claims?: Readonly<Record<string, string>> | undefined;
@@ -4292,7 +4292,7 @@ export interface OidcIssuerSpec {
    */
   readonly groups_prefix: string;
   /**
-   * Claims that a token must have, with their exact string values. "true" and "false" also match a boolean claim, such as email_verified.
+   * Claims that a token must have, with their exact string values. "true" and "false" also match a boolean claim, such as email_verified, and a whole number of up to 15 digits a numeric one.
    * Effect of a change: in place.
    */
   readonly required_claims: Readonly<Record<string, string>>;

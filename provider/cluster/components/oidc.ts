@@ -17,9 +17,9 @@ const name = "honest-paas-oidc";
 /** An API server waits a minute for an issuer before it gives a file up. */
 const loadLimitMs = 100_000;
 
-/** `requiredValue` matches only strings, but "true" is how Terraform passes a boolean, as the standard claim email_verified needs. */
+/** `requiredValue` matches only strings, but Terraform also passes numbers and booleans as text, such as the true of email_verified. */
 function claimRule(claim: string, requiredValue: string): object {
-  if (requiredValue !== "true" && requiredValue !== "false") return { claim, requiredValue };
+  if (!/^(true|false|0|-?[1-9]\d{0,14})$/.test(requiredValue)) return { claim, requiredValue };
   const key = JSON.stringify(claim);
   return {
     // A missing claim is an error, which refuses the token.

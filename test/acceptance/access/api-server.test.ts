@@ -73,6 +73,14 @@ it("takes a required claim of true as a boolean or as a string", async () => {
   expect(users).toEqual([["partner:verified-boolean"], ["partner:verified-text"], 401, 401]);
 });
 
+it("takes a required claim of digits as a number or as a string", async () => {
+  const strict = entry("partner", partner, { required_claims: { "is verified": "2" } });
+  expect(await server.step(strict)).toEqual({ issuers: ["partner"], problems: [] });
+  const users = [];
+  for (const login of ["level-number", "level-text", "verified-boolean"]) users.push(await userOf(partner, login));
+  expect(users).toEqual([["partner:level-number"], ["partner:level-text"], 401]);
+});
+
 it("loads two issuers, with their prefixes and required claims", async () => {
   const strict = entry("partner", partner, { username_prefix: "p#", required_claims: { sub: "bob" } });
   expect(await server.step(entry("corp", corp), strict)).toEqual({ issuers: ["corp", "partner"], problems: [] });

@@ -32,7 +32,13 @@ export interface Issuer {
 }
 
 /** The claim "is verified", by login. Other logins lack it. */
-const verified: Readonly<Record<string, unknown>> = { "verified-boolean": true, "verified-text": "true", unverified: false };
+const verified: Readonly<Record<string, unknown>> = {
+  "verified-boolean": true,
+  "verified-text": "true",
+  unverified: false,
+  "level-number": 2,
+  "level-text": "2",
+};
 
 export async function selfSigned(address: string): Promise<{ readonly cert: string; readonly key: string }> {
   const key = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout -";
