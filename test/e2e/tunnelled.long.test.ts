@@ -8,11 +8,12 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { imageNames } from "../../provider/clients/mirror/images.js";
 import { componentsOf } from "../../provider/clients/mirror/versions.js";
 import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
-import { arrived, dropPods, kernelHasTunnels, type Machine, machinesOf, startTunnels } from "../support/clusters/ip-in-ip.js";
+import { arrived, dropPods, kernelHasTunnels, type Machine, machinesOf, startTunnels, tunnelRoutes } from "../support/clusters/ip-in-ip.js";
 import { must, packTarball, readmeCommands, readmeProgram, type UserProject, userProject } from "../support/clusters/user-project.js";
 import { kubectlFolder } from "../support/programs/kubectl.js";
 
 const name = "e2e-wrapped";
+const podRange = "10.244.0.0/16";
 const temporary = mkdtempSync(join(tmpdir(), "hp-pack-"));
 const program = readmeProgram("cdktf").replaceAll('"demo"', `"${name}"`).replace("local: {}", "local: { mtu: 1450 }");
 let project: UserProject;
@@ -93,7 +94,10 @@ describe("pods whose packets are wrapped", () => {
   it("reach each other, nodes, Services and DNS where nothing else than machines' packets arrives", async () => {
     await apply("tunnelled");
     await routersReady();
-    await dropPods(machines, "10.244.0.0/16");
+    // A router is Ready before BGP has replaced the routes of its predecessor.
+    const pairs = machines.length * (machines.length - 1);
+    await eventually("routes through tunnels", 180, async () => (await tunnelRoutes(machines, podRange)) === pairs || undefined);
+    await dropPods(machines, podRange);
     const p0 = await addressOf("p0");
     const p1 = await addressOf("p1");
     const p2 = await addressOf("p2");

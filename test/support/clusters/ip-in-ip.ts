@@ -39,6 +39,12 @@ export async function startTunnels(machines: readonly Machine[]): Promise<void> 
   }
 }
 
+/** How many routes to pods lead into a tunnel, on all machines. */
+export async function tunnelRoutes(machines: readonly Machine[], pods: string): Promise<number> {
+  const tables = await Promise.all(machines.map(async (machine) => (await must(on(machine, `ip route show root ${pods}`))).stdout));
+  return tables.join("").split(" dev tun-").length - 1;
+}
+
 /** From now on what bears a pod's address is dropped where it arrives, and wrapped packets are counted. */
 export async function dropPods(machines: readonly Machine[], pods: string): Promise<void> {
   for (const machine of machines)
