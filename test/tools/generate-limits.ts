@@ -81,7 +81,7 @@ The constructs check these limits at synth, and the provider at \`terraform vali
 |---|---:|---|
 ${rows.map(([what, most, unit]) => `| ${what} | ${formatCount(most)} | ${unit} |`).join("\n")}
 
-Files that Terraform or honest-paas wrote (the local state, checkpoints, journals) have only Node.js's limit of 512 MiB, so that they always open.
+Files that Terraform or honest-paas wrote (the local state, checkpoints, journals) have only Node.js's limit of 512 MiB.
 The size of a YAML text includes what its aliases stand for. Many fields have a stricter format; see the [constructs reference](constructs.md). Each \`honest_node_group\` is checked by itself, so in HCL the
 sums over a cluster are not enforced. The [cloud](../clouds/index.md) also limits a machine's compressed user-data, which the plan checks.
 \`addNodeGroup\` builds each group as it is added, so it refuses a sum only after the work for the groups that fit.
