@@ -1,12 +1,13 @@
 // Certificates that live three minutes, on three control planes and a worker: the cluster renews every one of them three
-// times while it is written to; then a longer life is taken in place. What counts is what is served, asked by openssl, and
-// that who holds a renewed certificate still gets in. The steps build on each other, in order.
+// times while it is written to, and recovers from a power-off; then a longer life is taken in place. What counts is what is
+// served, asked by openssl, and that who holds a renewed certificate still gets in. The steps build on each other, in order.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type BootstrapToken, revokeBootstrapToken, writeBootstrapToken } from "../../provider/clients/kube/bootstrap-tokens.js";
 import { startWriter } from "../support/clusters/api-writer.js";
 import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
 import { certificatesOn, watchCertificates } from "../support/clusters/served-certificates.js";
 import { certificatesOf, isReady, type ShortLived, shortLivedCluster } from "../support/clusters/short-lived-cluster.js";
+import { expectRecoveryFromPowerOff } from "./certificates/power-off.js";
 
 const name = "e2e-certs";
 /** 18 on each control plane, the kubelet's two on a worker. */
@@ -161,6 +162,8 @@ describe("certificates that live three minutes", () => {
     }
     expect(await revokeBootstrapToken(client, grant.tokenId)).toMatchObject({ ok: true });
   });
+
+  it("are renewed after all machines were off until every one had expired", () => expectRecoveryFromPowerOff(made()));
 
   it("take a longer life in place: no machine changes, and what is served lives that long", async () => {
     const { project, controlPlane, synth, plan } = made();

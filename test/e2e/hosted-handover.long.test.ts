@@ -1,13 +1,14 @@
-// honest-paas handover of a hosted cluster, from the constructs to honest_cluster.
+// A hosted cluster scales, with the manager on its fixed worker, and is then handed over from the constructs to honest_cluster.
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
 import { type HclProject, hclProject } from "../support/clusters/hcl-project.js";
 import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
 import { kubectlIn } from "../support/hosted/members.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
+import { autoscaling } from "./workloads/autoscaling.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
 const name = "e2e-handed";
@@ -33,6 +34,8 @@ afterAll(async () => {
   await shard.close();
   await management.close();
 });
+
+describe("autoscaling", () => autoscaling.tests(tenant));
 
 it("imports it without a change, and restarts neither its member nor its worker", async () => {
   const nodes = ["get", "nodes", "-o", "jsonpath={.items[*].metadata.uid}"];

@@ -1,29 +1,16 @@
 // All machines off for longer than any certificate lives, those of etcd's peers and of the kubelets too: three control planes
 // come back by themselves, the worker by an apply that changes nothing else.
-import { afterAll, beforeAll, expect, it } from "vitest";
-import { etcdctl } from "../support/clusters/control-plane-cluster.js";
-import { eventually, leftovers, run } from "../support/clusters/demo-project.js";
-import { certificatesOn } from "../support/clusters/served-certificates.js";
-import { certificatesOf, isReady, type ShortLived, shortLivedCluster } from "../support/clusters/short-lived-cluster.js";
-
-const name = "e2e-off";
-let cluster: ShortLived | undefined;
-
-beforeAll(async () => {
-  cluster = await shortLivedCluster(name, 3, 1);
-}, 900_000);
-
-afterAll(async () => {
-  await cluster?.close();
-  expect(await leftovers(name)).toEqual([]);
-}, 300_000);
+import { expect } from "vitest";
+import { etcdctl } from "../../support/clusters/control-plane-cluster.js";
+import { eventually, run } from "../../support/clusters/demo-project.js";
+import { certificatesOn } from "../../support/clusters/served-certificates.js";
+import { certificatesOf, isReady, type ShortLived } from "../../support/clusters/short-lived-cluster.js";
 
 /** What the machine has and serves whose end has passed. */
 const ended = async (machine: string): Promise<readonly string[]> =>
   [...(await certificatesOn(machine))].filter(([, { notAfter }]) => notAfter < Date.now()).map(([what]) => `${machine} ${what}`);
 
-it("comes back after all machines were off past the end of every certificate", async () => {
-  if (!cluster) throw new Error("there is no cluster");
+export async function expectRecoveryFromPowerOff(cluster: ShortLived): Promise<void> {
   const { project, controlPlane, controlPlanes, workers, nodes, plan } = cluster;
   const machines = [...controlPlanes, ...workers];
   const docker = async (...args: readonly string[]): Promise<void> => {
@@ -68,4 +55,4 @@ it("comes back after all machines were off past the end of every certificate", a
   await cluster.same();
   const again = await plan();
   expect(again.code, again.stdout + again.stderr).toBe(0);
-});
+}
