@@ -1,7 +1,7 @@
 // Elastic machines on AWS and K2 Cloud.
 
 import { CloudError, type Host, hasCode, operations, rejected, setting } from "../shared/http.js";
-import type { Caller, CloudAccess, CloudMachine, InstanceTypeInfo, MachineCloud, NewMachine } from "../shared/machines.js";
+import type { Caller, CloudAccess, CloudFailure, CloudMachine, InstanceTypeInfo, MachineCloud, NewMachine } from "../shared/machines.js";
 import { type Ec2Call, ec2Api, type Items, itemsOf, type Parameters } from "./ec2-api.js";
 import { elasticTag, launchParameters, poolTag } from "./ec2-launch.js";
 
@@ -9,6 +9,7 @@ interface Instance {
   readonly instanceId: string;
   readonly instanceType: string;
   readonly instanceState?: { readonly name: string };
+  readonly stateReason?: { readonly code?: string; readonly message?: string };
   readonly placement?: { readonly availabilityZone?: string };
   readonly privateIpAddress?: string;
   readonly launchTime?: string;
@@ -28,12 +29,23 @@ const states: Readonly<Record<string, CloudMachine["state"]>> = {
   stopping: "stopped",
   stopped: "stopped",
   "shutting-down": "deleting",
+  terminated: "terminated",
 };
+
+const exists = ({ instanceState }: Instance): boolean => instanceState?.name !== "terminated";
+
+/** EC2 accepts a launch before it creates the volumes, and terminates the instance if that fails, as with a KMS key that it may not use. */
+function failureOf({ instanceState, stateReason: { code = "", message = code } = {} }: Instance): CloudFailure | undefined {
+  const isEnding = ["shutting-down", "terminated"].includes(instanceState?.name ?? "");
+  if (!isEnding || code === "" || code === "Client.UserInitiatedShutdown") return undefined;
+  return { kind: code.startsWith("Server.") ? "no-capacity" : code.endsWith("LimitExceeded") ? "quota" : "rejected", message };
+}
 
 const tagOf = ({ tagSet }: Instance, name: string): string => itemsOf(tagSet).find(({ key }) => key === name)?.value ?? "";
 
 function machineOf(instance: Instance): CloudMachine {
   const [pool = "", revision = ""] = tagOf(instance, poolTag).split("/");
+  const failure = failureOf(instance);
   return {
     id: instance.instanceId,
     name: tagOf(instance, "Name"),
@@ -42,6 +54,7 @@ function machineOf(instance: Instance): CloudMachine {
     instanceType: instance.instanceType,
     zone: instance.placement?.availabilityZone ?? "",
     state: states[instance.instanceState?.name ?? ""] ?? "creating",
+    ...(failure ? { failure } : {}),
     address: instance.privateIpAddress || null,
     createdAt: Date.parse(instance.launchTime ?? "") || 0,
   };
@@ -86,7 +99,7 @@ export function ec2Machines(access: CloudAccess, caller: Caller, host: Host): Ma
       all.push(...itemsOf(page.reservationSet).flatMap(({ instancesSet }) => itemsOf(instancesSet)));
       NextToken = page.nextToken || undefined;
     } while (NextToken !== undefined);
-    return all.filter((one) => one.instanceState?.name !== "terminated" && wanted.every(([key, value]) => tagOf(one, key) === value));
+    return all.filter((one) => wanted.every(([key, value]) => tagOf(one, key) === value));
   }
 
   /**
@@ -107,7 +120,7 @@ export function ec2Machines(access: CloudAccess, caller: Caller, host: Host): Ma
   }
 
   async function create(machine: NewMachine, signal: AbortSignal): Promise<CloudMachine> {
-    const [existing] = await instances({ Name: machine.name }, signal);
+    const existing = (await instances({ Name: machine.name }, signal)).find(exists);
     if (existing) return completed(existing, signal);
     const parameters = launchParameters(access, machine, await rootDeviceOf(call, machine.image, signal));
     const [instance] = itemsOf((await call<{ instancesSet?: Items<Instance> }>("RunInstances", parameters, signal)).instancesSet);
@@ -128,7 +141,7 @@ export function ec2Machines(access: CloudAccess, caller: Caller, host: Host): Ma
   }
 
   async function list(signal: AbortSignal): Promise<readonly CloudMachine[]> {
-    const found = await instances({}, signal);
+    const found = (await instances({}, signal)).filter((one) => exists(one) || (caller === "manager" && failureOf(one)));
     if (caller === "provider") {
       if (found.length === 0 && access.cloud === "aws") await checkAccount(signal);
       return found.map(machineOf);
@@ -142,7 +155,7 @@ export function ec2Machines(access: CloudAccess, caller: Caller, host: Host): Ma
     await call("TerminateInstances", { InstanceId: [id] }, signal).catch(async (cause: unknown) => {
       if (hasCode(cause, "InvalidInstanceID.NotFound")) return;
       // IAM allows it by a tag, which an instance that is gone no longer has.
-      if (!hasCode(cause, "UnauthorizedOperation") || (await instances({}, signal)).some(({ instanceId }) => instanceId === id))
+      if (!hasCode(cause, "UnauthorizedOperation") || (await instances({}, signal)).some((one) => one.instanceId === id && exists(one)))
         throw cause;
     });
   }

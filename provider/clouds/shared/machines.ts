@@ -47,8 +47,11 @@ export interface CloudMachine extends MachineTags {
   readonly name: string;
   readonly zone: string;
   readonly instanceType: string;
-  /** "stopped": it exists and does not run. "failed": the cloud accepted the request and could not start the machine. */
-  readonly state: "creating" | "running" | "stopped" | "failed" | "deleting";
+  /**
+   * "stopped": it exists and does not run. "failed": the cloud accepted the request and could not start the machine. "terminated": the
+   * cloud itself has deleted it, and still says why. Only the manager's list has those.
+   */
+  readonly state: "creating" | "running" | "stopped" | "failed" | "deleting" | "terminated";
   /** Why it failed, on a cloud that reports a lack of capacity only after it has accepted the request. */
   readonly failure?: CloudFailure;
   /** Its address in the cluster's network; null until the cloud has assigned one. */
@@ -83,9 +86,9 @@ export type CloudResult<T> = { readonly ok: true; readonly value: T } | { readon
 
 /** No method throws or waits for a machine to start or disappear. The caller retries. */
 export interface MachineCloud {
-  /** Returns the existing machine if an earlier call with this name created one. The caller may change the type after "no-capacity". */
+  /** Returns the existing machine if an earlier call with this name created one. The caller may change the type after a refusal. */
   create(machine: NewMachine, signal: AbortSignal): Promise<CloudResult<CloudMachine>>;
-  /** All elastic machines of the cluster, in every pool, found by their tags. Never a machine that Terraform manages, or a terminated one. */
+  /** All elastic machines of the cluster, in every pool, found by their tags. Never a machine that Terraform manages. */
   list(signal: AbortSignal): Promise<CloudResult<readonly CloudMachine[]>>;
   /** Also deletes its ports and disks. Succeeds if the machine is gone already. */
   delete(machine: CloudMachine, signal: AbortSignal): Promise<CloudResult<void>>;

@@ -7,6 +7,12 @@ import type { Listing } from "./world.js";
 const listEveryMs = { busy: 5_000, idle: 30_000, failed: 5_000 } as const;
 const describeAgainMs = 30_000;
 
+const toListing = (all: readonly CloudMachine[], at: number): Listing => ({
+  machines: all.filter(({ state }) => state !== "terminated"),
+  terminated: all.filter(({ state }) => state === "terminated"),
+  at,
+});
+
 /** One client. Pools with the same access share it, and so share each list. */
 export class CloudView {
   private listing: Listing | undefined;
@@ -23,7 +29,7 @@ export class CloudView {
     if (now - this.askedAt < (this.error === undefined ? listEveryMs[busy ? "busy" : "idle"] : this.pauseMs)) return;
     this.askedAt = now;
     const listed = await this.cloud.list(signal);
-    this.listing = listed.ok ? { machines: listed.value, at: now } : undefined;
+    this.listing = listed.ok ? toListing(listed.value, now) : undefined;
     this.error = listed.ok ? undefined : `cannot list the machines: ${listed.failure.message}`;
     if (!listed.ok) this.pauseMs = Math.max(listEveryMs.failed, listed.failure.retryAfterMs ?? 0);
   }

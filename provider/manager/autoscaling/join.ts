@@ -74,11 +74,10 @@ async function create(step: Step, given: MachineRecord): Promise<CloudMachine | 
     const text = `cannot create ${name} as ${instanceType}: ${message}`;
     if (kind === "unavailable") throw new StepFailed(text, retryAfterMs);
     log(text);
-    // Quotas often apply to one family of types.
-    if (kind !== "rejected" && n < types.length - 1) continue;
+    // Any refusal may concern only this type: a quota of its family, or a type that the cloud has retired.
+    if (n < types.length - 1) continue;
     const failure = { kind, message: `${instanceType} in zone ${zone}: ${message}`, at: client.now() };
     must(await pools.update(group, ({ ledger }) => withFailure(ledger, name, failure), signal));
-    break;
   }
   return undefined;
 }

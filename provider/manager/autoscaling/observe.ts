@@ -4,6 +4,7 @@ import type { PoolDocument } from "../../cluster/autoscaling/document.js";
 import type { LeaveReason, Ledger, MachineFailure, MachineRecord } from "../../cluster/autoscaling/ledger.js";
 import { newMachineName } from "../../cluster/autoscaling/names.js";
 import { newToken } from "../../cluster/autoscaling/user-data.js";
+import { takesAnotherTunnel } from "./tunnel-conflict.js";
 import { cloudMachineOf, isGone, isServing, joinLimitMs, nodeOf, type World } from "./world.js";
 
 /** How long a failed machine is shown to the autoscaler, which normally removes it within one scan. */
@@ -39,6 +40,7 @@ export function observe(document: PoolDocument, ledger: Ledger, world: World): L
   for (const machine of next.machines) {
     const failure = failureOf(machine, world);
     if (failure) next = withNextType(document, next, machine, failure, world.now) ?? withFailure(next, machine.name, failure);
+    else if (takesAnotherTunnel(machine, world)) next = withSuccessor(document, next, machine, machine.typeIndex ?? 0, world.now);
   }
   return next;
 }
@@ -86,11 +88,12 @@ function failureOf(machine: MachineRecord, world: World): MachineFailure | undef
   const found = cloudMachineOf(world, machine);
   if (found?.state === "failed")
     return { kind: found.failure?.kind ?? "rejected", message: found.failure?.message ?? `the cloud could not start ${machine.name}`, at };
-  // Hetzner and EC2 delete a machine that they have accepted and cannot start.
-  if (isDeleted(machine, world)) {
+  // Hetzner and EC2 delete a machine that they have accepted and cannot start. Only EC2 says why.
+  const reason = (found ?? world.listing?.terminated.find(({ id }) => id === machine.id))?.failure;
+  if (reason || isDeleted(machine, world)) {
     const { name, id, instanceType, zone } = machine;
     const message = `machine ${name} (${id}, ${instanceType} in zone ${zone}) was deleted in the cloud before it joined`;
-    return { kind: "no-capacity", message, at };
+    return { kind: reason?.kind ?? "no-capacity", message: reason ? `${message}: ${reason.message}` : message, at };
   }
   // A replacement may wait for a drain first.
   if (at - machine.requestedAt <= joinLimitMs || (machine.replaces !== undefined && machine.attemptedAt === undefined)) return undefined;
@@ -109,6 +112,11 @@ function withNextType(
   const types = [document.revision, document.previous].find((one) => one?.id === failed.revision)?.instanceTypes ?? [];
   const typeIndex = (failed.typeIndex ?? 0) + 1;
   if (kind !== "no-capacity" || failed.token === undefined || typeIndex >= types.length) return undefined;
+  return withSuccessor(document, ledger, failed, typeIndex, now);
+}
+
+/** Gives up on a machine that has not joined, and asks for another in its place. */
+function withSuccessor(document: PoolDocument, ledger: Ledger, failed: MachineRecord, typeIndex: number, now: number): Ledger {
   const { replaces, updates } = failed;
   const again = {
     ...newRecord(document, failed.zone, failed.revision, now),

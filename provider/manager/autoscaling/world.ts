@@ -12,6 +12,8 @@ import { readiness } from "../../cluster/lifecycle/facts/node-status.js";
 export interface Listing {
   /** The elastic machines of one pool. */
   readonly machines: readonly CloudMachine[];
+  /** Machines of any pool that the cloud itself has deleted, and not yet forgotten. */
+  readonly terminated: readonly CloudMachine[];
   /** When the request was sent. */
   readonly at: number;
 }

@@ -19,8 +19,12 @@ export class FakeCloud implements MachineCloud {
   /** Whether a repeated request finds a machine that is not listed yet. Nova's does not. */
   idempotent = true;
   readonly soldOut = new Set<string>();
+  readonly retired = new Set<string>();
+  /** For the next machines, in order. */
+  readonly addresses: string[] = [];
   /** Whether a lack of capacity shows only in the list, as in Nova. */
   failsLate = false;
+  private readonly terminated: CloudMachine[] = [];
   down: CloudFailure["kind"] | null = null;
 
   constructor(private readonly clock: Clock) {}
@@ -38,19 +42,23 @@ export class FakeCloud implements MachineCloud {
     if (this.down) return refuse(this.down, "the cloud is down");
     const before = (this.idempotent ? this.existing : this.listed).find(({ name }) => name === wanted.name);
     if (before) return { ok: true, value: { ...before } };
+    if (this.retired.has(wanted.instanceType)) return refuse("rejected", `${wanted.instanceType} is deprecated`);
     const soldOut = this.soldOut.has(wanted.instanceType);
     if (soldOut && !this.failsLate) return refuse("no-capacity", "sold out");
     const n = this.created.length + 1;
     const state = soldOut
       ? ({ state: "failed", failure: { kind: "no-capacity", message: "sold out" } } as const)
       : ({ state: "running" } as const);
-    const made = { ...wanted, ...state, id: `i-${n}`, address: `10.0.${n >> 8}.${n & 255}`, createdAt: this.clock.now() };
+    const address = this.addresses.shift() ?? `10.0.${n >> 8}.${n & 255}`;
+    const made = { ...wanted, ...state, id: `i-${n}`, address, createdAt: this.clock.now() };
     this.created.push(made);
     return { ok: true, value: { ...made } };
   };
 
   list: MachineCloud["list"] = async () =>
-    this.down ? refuse(this.down, "the cloud is down") : { ok: true, value: this.listed.map((machine) => ({ ...machine })) };
+    this.down
+      ? refuse(this.down, "the cloud is down")
+      : { ok: true, value: [...this.listed, ...this.terminated].map((machine) => ({ ...machine })) };
 
   delete: MachineCloud["delete"] = async ({ id }) => {
     if (this.down) return refuse(this.down, "the cloud is down");
@@ -63,8 +71,10 @@ export class FakeCloud implements MachineCloud {
     return { ok: true, value: { cpus, memoryMib, gpus, architecture: "amd64", rootDiskGib: null } };
   };
 
-  terminate(id: string): void {
+  /** With `failure`, the list keeps the machine, as EC2's does. */
+  terminate(id: string, failure?: CloudFailure): void {
     const machine = this.existing.find((one) => one.id === id);
+    if (machine && failure) this.terminated.push({ ...machine, state: "terminated", failure });
     if (machine) Object.assign(machine, { state: "deleting", deletedAt: machine.deletedAt ?? this.clock.now() });
   }
 }

@@ -82,8 +82,8 @@ export class Simulation {
   watch: () => void = () => undefined;
   private readonly joined = new Set<string>();
 
-  constructor() {
-    this.store.put(at("namespaces/kube-system/configmaps/honest-paas"), { metadata: {}, data: { complete: "true" } });
+  constructor(cni = "kube-router") {
+    this.store.put(at("namespaces/kube-system/configmaps/honest-paas"), { metadata: {}, data: { complete: "true", cni } });
     this.store.put(at("namespaces/kube-system/configmaps/honest-paas-addresses"), { metadata: {}, data: {} });
     this.addNode("demo-cp-a", "1.36.3", { labels: { [controlPlaneLabel]: "" } }, { unschedulable: true });
   }

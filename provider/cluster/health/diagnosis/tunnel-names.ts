@@ -1,5 +1,6 @@
-// kube-router names the tunnel to a node after the digits of its address, so 10.0.1.23 and 10.0.12.3 get one device. Pure.
+// Finds nodes to which kube-router gives one tunnel. Pure.
 import { internalAddress } from "../../lifecycle/facts/node-status.js";
+import { tunnelDigits } from "../../lifecycle/facts/tunnel-name.js";
 import type { Evidence, Finding } from "./evidence.js";
 
 export function ofTunnelNames({ cni, nodes }: Evidence): readonly Finding[] {
@@ -7,7 +8,7 @@ export function ofTunnelNames({ cni, nodes }: Evidence): readonly Finding[] {
   const byDigits = new Map<string, { readonly name: string; readonly address: string }[]>();
   for (const node of nodes) {
     const address = internalAddress(node) ?? "";
-    const digits = address.replaceAll(".", "");
+    const digits = tunnelDigits(address);
     byDigits.set(digits, [...(byDigits.get(digits) ?? []), { name: node.metadata.name, address }]);
   }
   return [...byDigits.values()]

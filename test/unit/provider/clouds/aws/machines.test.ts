@@ -126,6 +126,17 @@ it("takes RequestLimitExceeded for a rate limit, not for a quota", async () => {
   expect(failureOf(await create())).toMatchObject({ kind: "unavailable", retryAfterMs: 10_000 });
 });
 
+it.each([
+  ["terminated", "Client.InvalidKMSKey.InvalidState", [{ state: "terminated", failure: { kind: "rejected", message: "why" } }]],
+  ["terminated", "Client.VolumeLimitExceeded", [{ state: "terminated", failure: { kind: "quota" } }]],
+  ["shutting-down", "Server.InsufficientInstanceCapacity", [{ state: "deleting", failure: { kind: "no-capacity" } }]],
+  ["terminated", "Client.UserInitiatedShutdown", []],
+])("lists an instance that is %s for %s with that reason, unless a user ended it", async (state, code, listed) => {
+  const ended = `${instance("i-2", state)}<stateReason><code>${code}</code><message>why</message></stateReason>`;
+  const { client } = await ec2("aws", { DescribeInstances: page(ended) });
+  expect(must(await client.list(signal))).toMatchObject(listed);
+});
+
 it("lists every page, without terminated machines and those of other clusters", async () => {
   const pages = (form: URLSearchParams): string =>
     form.get("NextToken") === "more"

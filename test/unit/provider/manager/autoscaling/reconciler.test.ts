@@ -107,6 +107,53 @@ it("concludes nothing while the cloud cannot be listed", async () => {
   expectConsistent(world);
 });
 
+it("falls back from an instance type that the cloud has retired, and reports the refusal of the last", async () => {
+  const world = new Simulation();
+  world.cloud.retired.add("2x4096");
+  await world.start(1, { revision: revisionOf("r1", { instanceTypes: ["2x4096", "4x8192"] }) });
+  expect(world.cloud.existing).toMatchObject([{ instanceType: "4x8192" }]);
+  expectConsistent(world);
+  world.cloud.retired.add("4x8192");
+  await world.manager.NodeGroupIncreaseSize({ id: "web/a", delta: 1 });
+  await world.run(3);
+  expect(world.problems).toEqual([expect.stringMatching(/\(rejected\): .*4x8192 is deprecated/)]);
+});
+
+it("reports why the cloud terminated a new machine, and tries no other type for it", async () => {
+  const world = await new Simulation().start(1, { revision: revisionOf("r1", { instanceTypes: ["2x4096", "4x8192"], image: "broken" }) });
+  world.cloud.terminate("i-1", { kind: "rejected", message: "the KMS key is disabled" });
+  await world.run(4);
+  expect(world.problems).toEqual([expect.stringMatching(/\(rejected\): .*i-1.* before it joined: the KMS key is disabled/)]);
+  await world.run(8, 30_000);
+  expect([world.cloud.created.length, world.ledger.machines]).toEqual([1, []]);
+});
+
+describe("a new machine whose address differs from another's only in the place of a dot", () => {
+  const addresses = (world: Simulation) => world.cloud.existing.map(({ address }) => address);
+
+  it.each([
+    ["kube-router", "10.0.0.3"],
+    ["cilium", "10.0.12.3"],
+  ])("leaves a cluster with %s a machine at %s", async (cni, kept) => {
+    const world = new Simulation(cni);
+    world.cloud.addresses.push("10.0.1.23", "10.0.12.3");
+    await world.start(2);
+    await world.run(8, 30_000);
+    expect(addresses(world)).toEqual(["10.0.1.23", kept]);
+    expectConsistent(world);
+  });
+
+  it("gives way to a Node that Terraform manages", async () => {
+    const world = new Simulation();
+    world.patchNode("demo-cp-a", { status: { addresses: [{ type: "InternalIP", address: "10.0.1.23" }] } });
+    world.cloud.addresses.push("10.0.12.3");
+    await world.start(1);
+    await world.run(8, 30_000);
+    expect([addresses(world), world.problems]).toEqual([["10.0.0.2"], []]);
+    expectConsistent(world);
+  });
+});
+
 it("creates nothing once the cluster is torn down", async () => {
   const world = await new Simulation().start(0);
   await world.manager.NodeGroupIncreaseSize({ id: "web/a", delta: 1 });
