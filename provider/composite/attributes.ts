@@ -7,7 +7,7 @@ import { clusterSchema, follow, isMap, memberOf, type SchemaNode } from "../../c
 import { secretNames } from "../../constructs/spec/secrets.js";
 import { type UnsupportedField, unsupportedFields } from "../../constructs/spec/unsupported-fields.js";
 import type { Attribute, Attributes, AttributeType, ChangeEffect } from "../terraform/framework/schema.js";
-import { isUnknown, type ObjectValue } from "../terraform/framework/value.js";
+import { isUnknown, type ObjectValue, unknown } from "../terraform/framework/value.js";
 
 /** What `attributeOf` makes of a field, from the field's type. Both follow from cluster.schema.json. */
 type AttributeFor<T> = { readonly description: string } & ([T] extends [string]
@@ -54,10 +54,16 @@ function refusedBelow(path: readonly string[]): Attributes {
   );
 }
 
-function defaultLoadBalancers(config: ObjectValue): boolean {
-  const cloud = Object.entries(config.iaas ?? {}).find(([, settings]) => settings !== null)?.[0] ?? "";
+/** Unknown while it depends on an unknown value, because Terraform refuses a final plan that changes a known one. */
+function defaultLoadBalancers(config: ObjectValue): boolean | typeof unknown {
+  const { iaas = null } = config;
+  const clouds = isUnknown(iaas) ? ["k2"] : Object.entries(iaas ?? {}).flatMap(([cloud, settings]) => (settings === null ? [] : [cloud]));
+  if (clouds.every((cloud) => hasWorkingController(cloud, null))) return true;
   const images = valueAt(config, ["cloud_integration", "images"]);
-  return isUnknown(images) || hasWorkingController(cloud, valueAt(images, ["cloud_controller"]));
+  const image = isUnknown(images) ? images : valueAt(images, ["cloud_controller"]);
+  if (isUnknown(image)) return unknown;
+  if (image) return true;
+  return isUnknown(iaas) || isUnknown(valueAt(iaas, ["k2"])) ? unknown : false;
 }
 
 /** Fields whose default in the schema has an exception in `withDefaults`. The plan must show the same value. */

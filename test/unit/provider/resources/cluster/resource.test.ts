@@ -26,14 +26,21 @@ it("gives the same warnings as the constructs at synth time", async () => {
   ]);
 });
 
-it.each<[string, ObjectValue, boolean]>([
+it.each<[string, ObjectValue, boolean | typeof unknown]>([
   ["aws", {}, true],
   ["k2", {}, false],
   ["k2", { load_balancers: true }, true],
   ["k2", { images: { cloud_controller: "registry.example.com/controller:v1" } }, true],
   ["k2", { images: { cloud_controller: null, csi_driver: unknown } }, false],
-  ["k2", { images: unknown }, true],
+  ["k2", { images: unknown }, unknown],
+  ["k2", { images: { cloud_controller: unknown } }, unknown],
+  ["aws", { images: unknown }, true],
 ])("on %s plans cloud_integration %j with load_balancers = %s, as the constructs do", (cloud, cloud_integration, load_balancers) => {
   const config = { name: "demo", iaas: { [cloud]: { region: "one" } }, cloud_integration };
   expect(proposePlan(schema, config, null).cloud_integration).toMatchObject({ load_balancers });
+});
+
+it.each([unknown, { k2: unknown, aws: unknown }])("leaves load_balancers open while iaas is %j", (iaas) => {
+  const { cloud_integration } = proposePlan(schema, { name: "demo", iaas, cloud_integration: {} }, null);
+  expect((cloud_integration as ObjectValue).load_balancers).toBe(unknown);
 });
