@@ -2,6 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import addons from "../../../constructs/spec/addons.json" with { type: "json" };
+import { defaultAutoscalerVersion } from "../../../constructs/spec/autoscaler-versions.js";
 import { cloudImages } from "../../../constructs/spec/cloud-images.js";
 import { componentImages } from "../../../constructs/spec/component-images.js";
 import table from "../../../constructs/spec/versions.json" with { type: "json" };
@@ -59,6 +61,9 @@ const inCode: Readonly<Record<string, Versions>> = {
   Kubernetes: { pinned: kubernetes, tested: [] },
   OpenTofu: { pinned: [openTofuVersion], tested: fromConda("opentofu") },
   Helm: { pinned: [helmVersion], tested: fromConda("kubernetes-helm") },
+  Cilium: { pinned: Object.keys(addons.cilium.versions), tested: read("test/support/clusters/cilium.ts").match(/replace: .*/) ?? [] },
+  "Cluster Autoscaler": { pinned: kubernetes.map(defaultAutoscalerVersion), tested: [] },
+  "NVIDIA device plugin": { pinned: Object.keys(addons["nvidia-device-plugin"].versions), tested: [] },
   "AWS's controller and EBS driver": {
     pinned: awsImages.flatMap((images) => [images.cloud_controller, images.csi_driver]),
     tested: read("test/support/aws/controllers.ts").match(/^const version = .*/m) ?? [],
