@@ -65,7 +65,10 @@ export function withGroup(before: Usage, { perMachine, perPool = 0, limitsEachPo
   const volumesGib = volumesOf(group);
   const each = Math.max(0, ...group.instance_types.map((type) => perMachine?.({ type, isSpot, volumesGib }) ?? 0));
   const size = known(largestSize(group));
-  const surge = Math.min(size, known(group.update_config.max_surge));
+  const fixed = Math.min(size, known(group.scaling_config.desired_size));
+  // Terraform's workers and the elastic machines are updated at the same time, each with a surge of its own.
+  const maxSurge = known(group.update_config.max_surge);
+  const surge = Math.min(fixed, maxSurge) + Math.min(size - fixed, maxSurge);
   const add = (used: number, machines: number): number =>
     limitsEachPool ? Math.max(used, machines * each) : used + machines * each + perPool;
   return { first: add(before.first, known(group.scaling_config.desired_size)), peak: add(before.peak, size + surge) };
@@ -77,7 +80,8 @@ export function quotaWarning({ field, unit, initial, raise }: Quota, { first, pe
   const stated = (valueAt(spec, path) ?? null) as number | null;
   if (isReference(valueAt(spec, parent)) || hasReference(stated) || stated === -1 || peak <= (stated ?? initial)) return [];
   const needs = `the cluster needs ${first}${peak > first ? `, and up to ${peak} with surge and autoscaled machines` : ""}`;
-  const problem = { code: quotaCode, path, fix: `${raise}, and set this field to the quota that you have` };
+  const summary = `Quota ${field} is too low for ${peak} ${unit}`;
+  const problem = { code: quotaCode, path, summary, fix: `${raise}, and set this field to the quota that you have` };
   return stated === null
     ? [{ ...problem, message: `is not set, and the default quota of ${initial} ${unit} is too low: ${needs}` }]
     : [{ ...problem, message: `is too low: ${needs}`, got: stated, allowed: `${peak} or more` }];

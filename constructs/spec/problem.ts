@@ -15,6 +15,8 @@ export interface Problem {
   readonly allowed?: string;
   /** How to fix it. */
   readonly fix?: string;
+  /** A heading of its own for a warning in a plan. Terraform shows only the first of the warnings that share one. */
+  readonly summary?: string;
 }
 
 /** Formats a problem as one line: `control_plane.replicas: must be odd (got 2; allowed: 1, 3, 5). Fix: …` */

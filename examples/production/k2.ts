@@ -1,5 +1,5 @@
 // A production cluster on K2 Cloud. The controllers and the autoscaler use the keys of a service user.
-import { App, TerraformStack } from "cdktf";
+import { Annotations, App, TerraformStack } from "cdktf";
 import { Cluster } from "honest-paas";
 import { backup, baseline } from "./baseline.js";
 import { list, secret, setting } from "./inputs.js";
@@ -37,5 +37,10 @@ cluster.addNodeGroup("web", {
   autoscaling: { enabled: true },
   nodeRepairConfig: { enabled: true },
 });
+
+// Remove this once you have checked.
+Annotations.of(stack).addWarning(
+  "honest-paas does not know K2 Cloud's quotas. Check that the project can have 17 instances with 62 vCPUs, three Elastic IPs and a NAT gateway.",
+);
 
 app.synth();

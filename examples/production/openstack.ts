@@ -38,11 +38,11 @@ const cluster = new Cluster(stack, "prod", {
   backup: backup(stack, setting("HONEST_S3_ENDPOINT"), "us-east-1"),
 });
 
-// Terraform manages three workers, and the autoscaler adds up to three. With a surge machine, that fills Nova's default quotas.
+// Terraform manages three workers, and the autoscaler adds up to two. With a surge machine for each, that fills Nova's default quotas.
 cluster.addNodeGroup("web", {
   instanceTypes: ["m1.medium"],
   image,
-  scalingConfig: { desiredSize: 3, minSize: 3, maxSize: 6 },
+  scalingConfig: { desiredSize: 3, minSize: 3, maxSize: 5 },
   autoscaling: { enabled: true },
   nodeRepairConfig: { enabled: true },
 });

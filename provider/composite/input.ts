@@ -72,7 +72,7 @@ export const riskWarning = { severity: "warning", code: "risky-configuration", s
 /** The warnings that the constructs show at synth time. */
 export const riskWarnings = (spec: ClusterSpec): readonly Diagnostic[] =>
   betterKnown(spec, mappingOf(spec)).map((problem) =>
-    warning(riskWarning.code, riskWarning.summary, sentence(problem), pathOf(problem.path, 0)),
+    warning(riskWarning.code, problem.summary ?? riskWarning.summary, sentence(problem), pathOf(problem.path, 0)),
   );
 
 function sentence(problem: Problem): string {

@@ -33,7 +33,11 @@ export function groupAdvice(config: NodeGroup, context: Context): readonly Diagn
   const mismatch = { code: "name.mismatch", path: [...below, "cluster_name"], message, got, allowed: `"${spec.name}"`, fix: "remove it" };
   return [
     ...problemDiagnostics(got === null || got === spec.name ? [] : [mismatch], below),
-    ...problemDiagnostics(own, below).map((diagnostic) => ({ ...diagnostic, ...riskWarning })),
+    ...problemDiagnostics(own, below).map((diagnostic, n) => ({
+      ...diagnostic,
+      ...riskWarning,
+      summary: own[n]?.summary ?? riskWarning.summary,
+    })),
     ...neighborProblems(context, candidate, name),
   ];
 }

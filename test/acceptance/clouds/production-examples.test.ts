@@ -71,11 +71,13 @@ const quotaNeeds = (warnings: readonly string[]): readonly string[] =>
 
 /** The quotas that a new account must raise, as the README lists them. */
 const toRaise = {
-  aws: ["onDemandVcpus 18 58", "spotVcpus 0 168"],
+  aws: ["onDemandVcpus 18 62", "spotVcpus 0 168"],
   k2: [],
   openstack: [],
-  hcloud: ["servers 6 16"],
+  hcloud: ["servers 6 17"],
 };
+
+const k2Needs = expect.stringContaining("Check that the project can have 17 instances with 62 vCPUs");
 
 /** Default quotas on the number of objects, from AWS's service quotas and from the defaults of Nova, Neutron and Cinder. */
 const defaultQuotas: Readonly<Record<string, number>> = {
@@ -114,7 +116,7 @@ it.each([
     const out = join(folder, name);
     const app = ["--import", "tsx", join(root, "examples/production", `${name}.ts`)];
     const { stderr } = await must(run(process.execPath, app, { cwd: root, env: { ...settings, CDKTF_OUTDIR: out } }));
-    expect(quotaNeeds(stderr.split("\n").filter(Boolean))).toEqual(toRaise[cloud]);
+    expect(quotaNeeds(stderr.split("\n").filter(Boolean))).toEqual(cloud === "k2" ? [k2Needs] : toRaise[cloud]);
     for (const row of toRaise[cloud]) expect(example("production/README.md").replace(/[`| ]+/g, " ")).toContain(row);
     const stack = readFileSync(join(out, "stacks/prod/cdk.tf.json"), "utf8");
     const variables = Object.keys(JSON.parse(stack).variable);
@@ -183,15 +185,9 @@ it("hcl-production plans the cluster, its pools and their cost, and warns of the
   expect(typesOf(cluster)).toContain("aws_eip");
   expect(aboveDefaultQuota(typesOf(cluster))).toEqual([]);
   // The readable plan shows only the first of several warnings with one summary.
-  const { stdout } = await w.run(["plan", "-json", "-input=false"]);
-  const events = stdout
-    .trim()
-    .split("\n")
-    .map((line) => JSON.parse(line) as { readonly diagnostic?: { readonly detail: string } });
-  const warnings = new Set(events.flatMap(({ diagnostic }) => diagnostic?.detail ?? []));
-  expect(quotaNeeds([...warnings].sort())).toEqual([
-    "on_demand_vcpus 18 58",
-    expect.stringMatching(/^iaas\.aws\.quotas\.on_demand_vcpus: .* the cluster needs 6\. Fix/),
-    "spot_vcpus 0 168",
+  expect([...new Set(text.match(/Quota \w+ is too low for \d+/g))].sort()).toEqual([
+    "Quota on_demand_vcpus is too low for 6",
+    "Quota on_demand_vcpus is too low for 62",
+    "Quota spot_vcpus is too low for 168",
   ]);
 });

@@ -46,7 +46,7 @@ it("compares with the quota that the spec states", () => {
 
 it("counts max_size only with autoscaling, and only what is known", () => {
   expect(needs("hcloud", "servers", { "node_groups.web.scaling_config.max_size": 12 })).toEqual([7, 9]);
-  expect(needs("hcloud", "servers", autoscaled(12))).toEqual([7, 18]);
+  expect(needs("hcloud", "servers", autoscaled(12))).toEqual([7, 19]);
   expect(needs("hcloud", "servers", autoscaled(markOf({ handle: "size" })))).toEqual([7, 9]);
   expect(needs("hcloud", "servers", { "node_groups.web.update_config": { max_unavailable: 1 } })).toEqual([7, 8]);
 });
@@ -96,7 +96,7 @@ describe("on OpenStack", () => {
   it("counts the members of each server group apart", () => {
     expect(needs("openstack", "server_groups")).toEqual([3, 3]);
     const warns = (size: number) => "server_group_members" in exceeded("openstack", autoscaled(size));
-    expect([warns(9), warns(10)]).toEqual([false, true]);
+    expect([warns(8), warns(9)]).toEqual([false, true]);
   });
 
   it("counts etcd, root and extra volumes", () => {
