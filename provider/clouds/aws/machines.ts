@@ -35,7 +35,9 @@ const states: Readonly<Record<string, CloudMachine["state"]>> = {
 const exists = ({ instanceState }: Instance): boolean => instanceState?.name !== "terminated";
 
 /** EC2 accepts a launch before it creates the volumes, and terminates the instance if that fails, as with a KMS key that it may not use. */
-function failureOf({ instanceState, stateReason: { code = "", message = code } = {} }: Instance): CloudFailure | undefined {
+function failureOf({ instanceState, stateReason }: Instance): CloudFailure | undefined {
+  const code = stateReason?.code ?? "";
+  const message = stateReason?.message ?? code;
   const isEnding = ["shutting-down", "terminated"].includes(instanceState?.name ?? "");
   if (!isEnding || code === "" || code === "Client.UserInitiatedShutdown") return undefined;
   return { kind: code.startsWith("Server.") ? "no-capacity" : code.endsWith("LimitExceeded") ? "quota" : "rejected", message };
