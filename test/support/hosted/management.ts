@@ -27,7 +27,10 @@ interface State {
 /** `workers`: for a cluster that does not exist yet. */
 export function managementCluster(workers = 1): Promise<Management> {
   const kept = process.env.HONEST_MANAGEMENT;
-  return kept ? open(basename(kept), "10.97.0.0/24", workers, kept) : open("e2e-management", "10.97.1.0/24", workers);
+  if (kept) return open(basename(kept), "10.97.0.0/24", workers, kept);
+  // Files that run at the same time are in different workers.
+  const worker = Number(process.env.VITEST_POOL_ID ?? 1);
+  return open(`e2e-management-${worker}`, `10.97.${10 + worker}.0/24`, workers);
 }
 
 /** In a network of its own. It is never kept. */
