@@ -1,5 +1,5 @@
 // A production cluster on K2 Cloud. The controllers and the autoscaler use the keys of a service user.
-import { Annotations, App, TerraformStack } from "cdktf";
+import { App, TerraformStack } from "cdktf";
 import { Cluster } from "honest-paas";
 import { backup, baseline } from "./baseline.js";
 import { list, secret, setting } from "./inputs.js";
@@ -39,7 +39,7 @@ cluster.addNodeGroup("web", {
 });
 
 // Remove this once you have checked.
-Annotations.of(stack).addWarning(
+console.warn(
   "honest-paas does not know K2 Cloud's quotas. Check that the project can have 17 instances with 62 vCPUs, three Elastic IPs and a NAT gateway.",
 );
 
