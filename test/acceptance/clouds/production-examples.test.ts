@@ -190,4 +190,15 @@ it("hcl-production plans the cluster, its pools and their cost, and warns of the
     "Quota on_demand_vcpus is too low for 62",
     "Quota spot_vcpus is too low for 168",
   ]);
+  const { stdout } = await w.run(["plan", "-json", "-input=false"]);
+  const events = stdout
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line) as { readonly diagnostic?: { readonly detail: string } });
+  const warnings = new Set(events.flatMap(({ diagnostic }) => diagnostic?.detail ?? []));
+  expect(quotaNeeds([...warnings].sort())).toEqual([
+    "on_demand_vcpus 18 62",
+    expect.stringMatching(/^iaas\.aws\.quotas\.on_demand_vcpus: .* the cluster needs 6\. Fix/),
+    "spot_vcpus 0 168",
+  ]);
 });
