@@ -1,4 +1,4 @@
-// The steps of chaos-three.test.ts and chaos.long.test.ts, and the expected result of each.
+// The steps of chaos-three.test.ts and chaos.test.ts, and the expected result of each.
 import type { Step } from "./chaos-life.js";
 import type { Wanted } from "./managed-fixture.js";
 

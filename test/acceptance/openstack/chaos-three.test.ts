@@ -1,5 +1,5 @@
 // A process is killed during the creation, rolling update and deletion of a managed cluster on a real OpenStack API. After one more apply,
-// every API has exactly what the state records. chaos.long.test.ts runs many more rounds.
+// every API has exactly what the state records. chaos.test.ts selects the process by a seed.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { playStep } from "./chaos-life.js";
 import { short, timing } from "./chaos-steps.js";

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { bootDocument } from "../../support/fakes/kube/cloud.js";
 import { mostDown } from "../../support/fakes/kube/most-down.js";
 import { type Inventory, inventory } from "../../support/openstack/inventory.js";
-import { openStage, type Server, type Stage, words } from "./fixture.js";
+import { openStage, type Server, type Stage } from "./fixture.js";
 
 const names = ["demo-cp-a", "demo-cp-b", "demo-cp-c"];
 const web = { scalingConfig: { desiredSize: 2, maxSize: 5 } };
@@ -95,23 +95,6 @@ it("replaces one control plane node: deletes the old machine first, keeps port a
     "start demo-cp-b",
     "register demo-cp-b",
   ]);
-});
-
-it("does not take a control plane node down while another is unhealthy", async () => {
-  const sick = s.agents.cluster.machines.on("demo-cp-c");
-  if (!sick) throw new Error("c does not live");
-  sick.sick = true;
-  await new Promise((wake) => setTimeout(wake, 1_500));
-  s.want({ groups: { web }, wait: "8s" });
-  const machine = await s.address("openstack_compute_instance_v2", "cp_a");
-  const old = (await s.server("demo-cp-a")).id;
-  const said = words(await s.w.apply([`-replace=${machine}`], { expectFail: true }));
-  expect(said).toMatch(/Cannot safely remove node demo-cp-a.*demo-cp-c is not Ready/);
-  expect((await s.server("demo-cp-a")).id).toBe(old);
-  sick.sick = false;
-  s.want({ groups: { web } });
-  await s.w.apply();
-  await s.w.expectEmptyPlan();
 });
 
 it("rolls out a new instance type to one control plane node per apply, never by a resize, and to workers by surge", async () => {

@@ -13,9 +13,11 @@ DATABASE_PORT = 13306
 RABBIT_PORT = 5672
 
 cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "honest-paas"
-root = Path(os.environ.get("HONEST_OPENSTACK_DIR") or cache / "openstack")
+# test files that run at the same time have a lab each
+number = int(os.environ.get("HONEST_OPENSTACK_LAB") or 1)
+root = Path(os.environ.get("HONEST_OPENSTACK_DIR") or cache / ("openstack" if number == 1 else f"openstack-{number}"))
 # not 127.0.0.1: nobody else's 5000 or 8774 is in the way
-address = os.environ.get("HONEST_OPENSTACK_ADDRESS") or "127.0.0.9"
+address = os.environ.get("HONEST_OPENSTACK_ADDRESS") or f"127.0.0.{8 + number}"
 
 settings = root / "etc"
 logs = root / "log"

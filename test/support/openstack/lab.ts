@@ -1,14 +1,18 @@
 // A real OpenStack for the tests: Debian's packages on a loopback address, by test/openstack/control.py. It is installed and
-// started once and stays up from one test file to the next; .ci/run starts and stops it.
+// started once and stays up from one test file to the next; .ci/long starts and stops it.
 import { execFile, spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 
 const control = resolve(import.meta.dirname, "../../openstack/control.py");
+/** Files that run at the same time are in different workers. Each needs a lab to itself, because it lists and cleans all of it. */
+const number = process.env.VITEST_POOL_ID ?? "1";
+const env = { ...process.env, HONEST_OPENSTACK_LAB: number };
+const folderName = number === "1" ? "openstack" : `openstack-${number}`;
 /** As test/openstack/lab/place.py has it. */
 const folder = (): string =>
-  process.env.HONEST_OPENSTACK_DIR || join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "honest-paas", "openstack");
+  process.env.HONEST_OPENSTACK_DIR || join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "honest-paas", folderName);
 
 export interface Lab {
   /** What terraform needs in its environment to be an ordinary member of the project. */
@@ -47,7 +51,7 @@ export async function startLab(log: (line: string) => void = () => undefined): P
 }
 
 function said(args: readonly string[], log: (line: string) => void): Promise<void> {
-  const child = spawn("/usr/bin/python3", [control, ...args], { stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn("/usr/bin/python3", [control, ...args], { env, stdio: ["ignore", "pipe", "pipe"] });
   let words = "";
   for (const stream of [child.stdout, child.stderr])
     stream.on("data", (chunk: Buffer) => {
@@ -63,7 +67,7 @@ function said(args: readonly string[], log: (line: string) => void): Promise<voi
 
 const quiet = (args: readonly string[]): Promise<void> =>
   new Promise((done, fail) => {
-    execFile("/usr/bin/python3", [control, ...args], (problem, _out, words) =>
+    execFile("/usr/bin/python3", [control, ...args], { env }, (problem, _out, words) =>
       problem ? fail(new Error(`${args.join(" ")}: ${words}`)) : done(),
     );
   });

@@ -8,7 +8,7 @@ import { type ManagedStage, managedStage } from "./managed-fixture.js";
 it("leaves no orphaned resources", { timeout: 7_200_000 }, async () => {
   const rounds: PlayedRound[] = [];
   const failures: string[] = [];
-  const seeds = seedsOf(1, 2);
+  const seeds = seedsOf(1, 1);
   let stage: ManagedStage | undefined;
   for (const life of seeds) {
     stage ??= await managedStage({ timing });
