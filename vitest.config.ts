@@ -24,7 +24,7 @@ const openStackCloudTests = "test/e2e/openstack/*.test.ts";
 const browserTests = "test/acceptance/service/console.test.ts";
 const longTests = "test/{e2e,acceptance}/**/*.long.test.ts";
 /** Part of npm test: one file each for the protocol, the constructs and the managed resources, with real Terraform and no Docker. */
-const smokeTests = ["protocol/lifecycle", "constructs/local-stack", "managed/rename"].map((name) => `test/acceptance/${name}.test.ts`);
+const smokeTests = ["protocol/lifecycle", "constructs/local-stack", "composite/rename"].map((name) => `test/acceptance/${name}.test.ts`);
 const earlierRuns = { globalSetup: ["test/support/harness/earlier-runs.ts"] };
 const realCluster = { ...earlierRuns, testTimeout: 600_000, hookTimeout: 900_000, fileParallelism: false };
 

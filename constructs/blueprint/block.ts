@@ -114,7 +114,7 @@ export interface Gateway {
   readonly subnetId: string | null;
   /** Name of the management cluster. */
   readonly cluster: string | null;
-  /** Letters of the members that need a listener for etcd peers; empty outside a migration. */
+  /** Letters of the members that need a listener for etcd peers; empty outside a move. */
   readonly peers: readonly string[];
 }
 

@@ -136,9 +136,9 @@ export interface Blueprint {
     readonly defaultClass: boolean;
     readonly volumeType: string | null;
   } | null;
-  /** Sorted by letter. Empty if the control plane is hosted and not migrating from machines. */
+  /** Sorted by letter. Empty if the control plane is hosted and not moving from machines. */
   readonly controlPlanes: readonly ControlPlane[];
-  /** Empty if the control plane is dedicated and not migrating from a shard. */
+  /** Empty if the control plane is dedicated and not moving from a shard. */
   readonly hosted: readonly HostedControlPlane[];
   /** Sorted by name. */
   readonly groups: readonly NodeGroup[];

@@ -1,4 +1,4 @@
-// The hosted parts of a control plane: one for each shard that it runs in, so two during a migration between shards.
+// The hosted parts of a control plane: one for each shard that it runs in, so two during a move between shards.
 import type { ClusterSpec, ShardHandleSpec } from "../spec/gen/spec.js";
 import { sourceShard, targetShard } from "../spec/hosted.js";
 import { konnectivityPort, type MemberLetter, memberLetters, memberName, peerPort, podPorts } from "../spec/hosted-names.js";
@@ -8,12 +8,12 @@ export interface HostedControlPlane {
   /** Path below the cluster: "hosted/eu-1". */
   readonly id: string;
   readonly shard: ShardHandleSpec;
-  /** False for the shard that a migration leaves. */
+  /** False for the shard that a move leaves. */
   readonly isTarget: boolean;
   readonly members: readonly { readonly letter: MemberLetter; readonly name: string }[];
 }
 
-/** The source of a migration comes first. */
+/** The source of a move comes first. */
 export function hostedControlPlanes({ name: cluster, control_plane: wanted }: ClusterSpec): readonly HostedControlPlane[] {
   const target = targetShard(wanted);
   return [sourceShard(wanted), target].flatMap((shard) => {

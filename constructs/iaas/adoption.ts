@@ -8,7 +8,7 @@ import { honest } from "./typed.js";
 
 export const adoptionName = "adoption";
 
-/** The old endpoint answers throughout the migration; the new one only once a member serves. */
+/** The old endpoint answers throughout the move; the new one only once a member serves. */
 export const oldAccess = (place: Place): AccessArgs => ({
   ...access(place),
   endpoint: adoptionOf(place.spec)?.endpoint ?? null,

@@ -76,7 +76,7 @@ export const pki = ({ spec, blueprint: { cluster, endpoint, certificates, protec
   );
 
 const rosterOf = (members: readonly Member[]): BootArgs["roster"] => compactRoster(members.map((member) => member.name));
-/** A worker waits for the versions of these. During a migration, a control plane machine still has the other machines as its peers. */
+/** A worker waits for the versions of these. During a move, a control plane machine still has the other machines as its peers. */
 function controlPlaneNames({ controlPlanes, hosted }: Blueprint, { role }: Member): readonly string[] {
   const target = role === "worker" ? hosted.find(({ isTarget }) => isTarget) : undefined;
   return (target?.members ?? controlPlanes).map(({ name }) => name);

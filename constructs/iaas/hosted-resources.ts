@@ -92,7 +92,7 @@ function controlPlane({ spec, blueprint, limits }: Place, hosted: HostedControlP
 export const hostedResources = (place: Place): readonly VendorResource[] =>
   place.blueprint.hosted.flatMap((hosted) => [slot(place, hosted), controlPlane(place, hosted)]);
 
-/** For honest_barrier. Empty for a dedicated control plane that is not migrating, so that such a cluster plans no change. */
+/** For honest_barrier. Empty for a dedicated control plane that is not moving, so that such a cluster plans no change. */
 export function hostedBarrierArgs({ spec: { control_plane: wanted }, blueprint }: Place): Partial<BarrierArgs> {
   if (wanted.mode === "dedicated" && wanted.move === null) return {};
   const target = hostedTarget(blueprint);

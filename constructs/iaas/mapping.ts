@@ -43,7 +43,7 @@ export interface Limits {
     readonly gatewayNeeds: readonly ("network_id" | "subnet_id" | "cluster")[];
     /** Whether the cluster must be in the management cluster's network, because targets are machines and not addresses. */
     readonly sameNetwork: boolean;
-    /** Whether one listener can have backends on different ports, as a migration needs. */
+    /** Whether one listener can have backends on different ports, as a move needs. */
     readonly moves: boolean;
   };
   /** Maximum length of a machine's name. */

@@ -20,7 +20,7 @@ const inShard = (hosted: HostedControlPlane): MoveArgs["to"] => ({
 });
 
 /**
- * `after`: both places and the network between them. The honest_node of a control plane machine comes after the migration instead,
+ * `after`: both places and the network between them. The honest_node of a control plane machine comes after the move instead,
  * because a new machine becomes a Node only once it has joined etcd.
  */
 export function moveResources(place: Place, after: readonly string[]): readonly VendorResource[] {

@@ -20,7 +20,7 @@ export type MemberLetter = (typeof memberLetters)[number];
 
 /** The name of a member's StatefulSet and of its own Service. */
 export const memberObject = (letter: MemberLetter): string => `member-${letter}`;
-/** A member's name in etcd and in reports. It differs between shards, because both have members during a migration. */
+/** A member's name in etcd and in reports. It differs between shards, because both have members during a move. */
 export const memberName = (cluster: string, shard: string, letter: MemberLetter): string => `${cluster}-${shard}-${letter}`;
 /** The host of a member's peer URL. */
 export const memberHost = (namespace: string, letter: MemberLetter): string => `${memberObject(letter)}.${namespace}.svc`;
@@ -38,7 +38,7 @@ export const hostedLabels = {
 /** Every member's pod has these labels. The Services of the slot select them. */
 export const memberSelector = { "app.kubernetes.io/name": "control-plane" } as const;
 
-/** The NodePort Services of a slot. The peer Services exist only during a migration. */
+/** The NodePort Services of a slot. The peer Services exist only during a move. */
 export const slotServices = {
   api: "api",
   konnectivity: "konnectivity",
@@ -49,14 +49,14 @@ export const slotServices = {
 export const podPorts = { api: 6443, konnectivity: 8132, etcdPeer: 2380 } as const;
 
 /**
- * During a migration between shards, both are behind one load balancer, so each needs its own listeners. A slot takes the port set that
+ * During a move between shards, both are behind one load balancer, so each needs its own listeners. A slot takes the port set that
  * the other does not have, and keeps it.
  */
 export type PortSet = 0 | 1;
 
 /** The load balancer's port for konnectivity agents. */
 export const konnectivityPort = (set: PortSet): number => 8132 + set;
-/** The port of a member's peer URL: of its own Service, and of the load balancer during a migration. */
+/** The port of a member's peer URL: of its own Service, and of the load balancer during a move. */
 export const peerPort = (set: PortSet, letter: MemberLetter): number => 2390 + 5 * set + memberLetters.indexOf(letter);
 
 export type HostedSize = "small" | "medium" | "large";

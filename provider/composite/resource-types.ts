@@ -1,4 +1,4 @@
-// The resource types of this provider that planning, reconciling and migration treat specially.
+// The resource types of this provider that planning, reconciling and handover treat specially.
 
 export const pkiType = "honest_pki";
 export const bootType = "honest_boot";

@@ -122,7 +122,7 @@ describe.each([
     spec = checked.spec;
   });
 
-  it("migrates the control plane while the workload and the old endpoint keep working", { timeout: 15 * minutes }, async () => {
+  it("moves the control plane while the workload and the old endpoint keep working", { timeout: 15 * minutes }, async () => {
     const [ca = "", key = ""] = ["ca.crt", "ca.key"].map((file) => readFileSync(join(old.pkiFolder, file), "utf8"));
     expect(new X509Certificate(ca).publicKey.asymmetricKeyType).toBe("rsa");
     const before = await oldKubectl(...pod);

@@ -1,4 +1,4 @@
-// cloud_integration over the life of a local cluster: turned on later, a rolling update under load, the migration to honest_cluster, and
+// cloud_integration over the life of a local cluster: turned on later, a rolling update under load, the handover to honest_cluster, and
 // a destroy. The steps build on each other. test/e2e/workloads/cloud-integration.ts has the short form.
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";

@@ -8,13 +8,13 @@ import { type Management, managementCluster } from "../support/hosted/management
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { bootstrap } from "./hosted/bootstrap.js";
 import { meter } from "./hosted/meter.js";
-import { migration } from "./hosted/migration.js";
+import { move } from "./hosted/move.js";
 import type { HostedScenario, Hosting } from "./hosted/scenario.js";
 import { withoutWorkers } from "./hosted/without-workers.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
 const scenarios: Readonly<Record<string, HostedScenario>> = {
-  migration,
+  move,
   bootstrap,
   meter,
   withoutWorkers,

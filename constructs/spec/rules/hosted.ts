@@ -1,4 +1,4 @@
-// Validates a hosted control plane and the ends of a migration.
+// Validates a hosted control plane and the ends of a move.
 
 import { overlap, parseCidr } from "../cidr.js";
 import type { ClusterInput, ClusterSpec, ShardHandleSpec } from "../gen/spec.js";

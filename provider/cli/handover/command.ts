@@ -1,4 +1,4 @@
-// honest-paas handover: migrates a cluster between constructs and managed resources without changing any machine.
+// honest-paas handover: hands a cluster over between constructs and managed resources without changing any machine.
 import { existsSync, mkdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { UserError } from "../../base/user-error.js";

@@ -1,4 +1,4 @@
-// What the operator's commands for shards, rollouts and exports do.
+// What the operator's commands for runner groups, rollouts and exports do.
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { systemClock } from "../../base/clock.js";
@@ -6,8 +6,8 @@ import { UserError } from "../../base/user-error.js";
 import { detachCluster, type Export, exportCluster } from "../../service/fleet/leave.js";
 import { ownChange } from "../../service/fleet/own-change.js";
 import { findRollout, policyBounds, type Steering, startRollout, steerRollout } from "../../service/fleet/rollouts.js";
-import { acceptRelease, moveClusters } from "../../service/fleet/shards.js";
-import { rolloutView, rolloutViews, shardViews, troubledClusters } from "../../service/fleet/views.js";
+import { acceptRelease, moveClusters } from "../../service/fleet/runner-groups.js";
+import { rolloutView, rolloutViews, runnerGroupViews, troubledClusters } from "../../service/fleet/views.js";
 import type { Store } from "../../service/server/start.js";
 import { audit } from "../../service/store/audit.js";
 import type { Database } from "../../service/store/database.js";
@@ -36,7 +36,7 @@ function rolloutText({ id, version, status, message, waves, problems }: Awaited<
 }
 
 async function status({ db }: Store, flags: FlagValues, io: Io): Promise<void> {
-  const shards = await shardViews(db);
+  const shards = await runnerGroupViews(db);
   const rollouts = await rolloutViews(db);
   const issues = await troubledClusters(db);
   if (has(flags, "json")) return io.out(`${JSON.stringify({ shards, rollouts, issues }, null, 2)}\n`);

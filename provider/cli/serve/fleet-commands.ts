@@ -1,4 +1,4 @@
-// The operator's commands for shards, rollouts and exports, without the flags that name the database.
+// The operator's commands for runner groups, rollouts and exports, without the flags that name the database.
 import type { Command, Flag } from "../command.js";
 import type { fleetActions } from "./fleet-actions.js";
 

@@ -25,7 +25,7 @@ export interface CoreInput {
   readonly backup?: BackupPolicy;
   /** If unset, nothing is uploaded. */
   readonly backupKeys?: BackupKeys | undefined;
-  /** Set if the control plane is hosted. It still has nodes while it migrates from them. */
+  /** Set if the control plane is hosted. It still has nodes while it moves from them. */
   readonly hosted?: { readonly hasControlPlaneNodes: boolean };
   /** The endpoint's port for konnectivity agents. If unset, nodes run none. */
   readonly konnectivityPort?: number;

@@ -1,4 +1,4 @@
-// The migration bundle: a cluster's spec and the state of all its objects, under the blueprint names that constructs and managed resources
+// The handover bundle: a cluster's spec and the state of all its objects, under the blueprint names that constructs and managed resources
 // share. It contains all of the cluster's private keys.
 import type { VendorResource } from "../../../constructs/iaas/resource.js";
 import { type Problem as SpecProblem, wordProblem } from "../../../constructs/spec/problem.js";
@@ -51,7 +51,7 @@ const specProblem = (problem: SpecProblem, where: string): Problem => ({
 });
 
 /** All resources except data sources, without duplicates. */
-export function resourcesToMigrate({ cluster, groups }: Parts): readonly VendorResource[] {
+export function resourcesToHandOver({ cluster, groups }: Parts): readonly VendorResource[] {
   const all = [cluster, ...Object.values(groups)].flatMap(({ resources }) => resources).filter(({ data }) => !data);
   return [...new Map(all.map((resource) => [resource.name, resource])).values()];
 }

@@ -12,19 +12,19 @@ import type { Instance } from "../instance.js";
 import { barrierType, tracksCluster } from "../resource-types.js";
 import { addonValues } from "./addon-values.js";
 import { asLiteral, expressionValues, isExpression, overridden, withValues } from "./arguments.js";
-import { type Bundle, completeness, type Parts, partsOf, resourcesToMigrate } from "./bundle.js";
+import { type Bundle, completeness, type Parts, partsOf, resourcesToHandOver } from "./bundle.js";
 import { HandoverFailed, type Problem } from "./problem.js";
 import { clusterIn, type StackJson } from "./stack.js";
 import { addressOf, type StateFile, type StateInstance, type StateResource } from "./state-file.js";
 
-/** A cluster to migrate, before it is encrypted into a bundle. */
+/** A cluster to hand over, before it is encrypted into a bundle. */
 export interface Found extends Omit<Bundle, "kit" | "made"> {
   readonly from: "constructs" | "managed";
   /** Addresses to remove from the old state. */
   readonly removed: readonly string[];
   /** Addresses of unrelated resources, which stay in the old configuration. */
   readonly left: readonly string[];
-  /** Output names of the old configuration. They are not migrated. */
+  /** Output names of the old configuration. They are not handed over. */
   readonly outputs: readonly string[];
 }
 
@@ -53,7 +53,7 @@ export function fromConstructs(state: StateFile, stack: StackJson, wanted: strin
   const autoscaler = Object.values(given.groups).some((group) => isAutoscaled(group as object)) ? { autoscaler: {} } : {};
   const input = { ...autoscaler, ...withValues(given.input, known) };
   const parts = partsOf({ cluster, input, groups: given.groups });
-  const made = resourcesToMigrate(parts);
+  const made = resourcesToHandOver(parts);
 
   const byAddress = new Map([...resources].map(([name, { address }]) => [address, name]));
   const objects = Object.fromEntries(

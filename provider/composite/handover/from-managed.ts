@@ -8,7 +8,7 @@ import { poolOf, rememberedName, rememberedPlacement } from "../group-memory.js"
 import { plainInputs } from "../input.js";
 import type { Inventory } from "../instance.js";
 import { clusterType, nodeGroupType } from "../resource-types.js";
-import { completeness, partsOf, resourcesToMigrate, specOf } from "./bundle.js";
+import { completeness, partsOf, resourcesToHandOver, specOf } from "./bundle.js";
 import type { Found } from "./from-constructs.js";
 import type { OwnedResource } from "./interrupted.js";
 import { HandoverFailed, type Problem } from "./problem.js";
@@ -56,7 +56,7 @@ export function fromManaged(state: StateFile, wanted: string | undefined, where:
     input,
     groups: Object.fromEntries(groups.map(({ attributes }) => [String(attributes.name), groupInput(input, attributes)])),
   };
-  const problems = completeness(resourcesToMigrate(partsOf(given)), objects, (object) => `${cluster.address}, ${object}`);
+  const problems = completeness(resourcesToHandOver(partsOf(given)), objects, (object) => `${cluster.address}, ${object}`);
   if (problems.length > 0) throw new HandoverFailed(...problems);
   const removed = [...new Set(moving.map(({ address }) => address))];
   // A removed block applies to all instances of a resource, including those of another cluster.

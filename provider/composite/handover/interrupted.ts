@@ -1,4 +1,4 @@
-// Detects objects of an interrupted apply that are only in the checkpoint or journal. A migration would leave them behind.
+// Detects objects of an interrupted apply that are only in the checkpoint or journal. A handover would leave them behind.
 import { join } from "node:path";
 import type { ObjectValue } from "../../terraform/framework/value.js";
 import { readOpenOperations } from "../../terraform/shim/journal.js";

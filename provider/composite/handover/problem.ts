@@ -1,4 +1,4 @@
-// Structured reasons why a migration cannot proceed.
+// Structured reasons why a handover cannot proceed.
 
 export interface Problem {
   /** The affected file, address or name. */

@@ -1,4 +1,4 @@
-// The parts of Terraform's state file (version 4) that a migration needs.
+// The parts of Terraform's state file (version 4) that a handover needs.
 import { HandoverFailed, type Problem } from "./problem.js";
 
 export type PathStep = { readonly type: "get_attr"; readonly value: string } | { readonly type: "index"; readonly value: unknown };

@@ -12,7 +12,7 @@ export interface Observation extends Omit<HostedUsage, "hours"> {
   /** In whole seconds, as milliseconds since the epoch. */
   readonly at: number;
   readonly replicas: number;
-  /** A migration is under way, or the API does not answer. */
+  /** A move is under way, or the API does not answer. */
   readonly free: boolean;
   /** The uids of the members' pods that exist, whether their kubelet answered or not. */
   readonly pods: readonly string[];

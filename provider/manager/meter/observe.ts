@@ -36,8 +36,8 @@ const mibOf = (claim: KubeObject): number =>
 const byNamespace = (objects: readonly KubeObject[]): ReturnType<typeof groupBy> =>
   groupBy(objects, ({ metadata }) => metadata.namespace ?? "");
 
-/** control_plane.move may stay in a spec after the migration has ended. */
-async function isMigrating(client: KubeClient, { moving, namespace }: Claim, signal: AbortSignal): Promise<boolean> {
+/** control_plane.move may stay in a spec after the move has ended. */
+async function isMoving(client: KubeClient, { moving, namespace }: Claim, signal: AbortSignal): Promise<boolean> {
   if (!moving) return false;
   const data = orThrow(await client.get(configMap(moveConfigMap, namespace), { signal }), `read the migration of ${namespace}`)?.data;
   return !(isRecord(data) && data.state === "done");
@@ -79,7 +79,7 @@ export async function observeShard({ shard, client, readKubelet }: Source, at: n
       replicas,
       at,
       samples,
-      free: !members.some(serves) || (await isMigrating(client, claim, signal)),
+      free: !members.some(serves) || (await isMoving(client, claim, signal)),
       pods: members.map(({ metadata }) => metadata.uid ?? ""),
       complete: members.filter(serves).every(({ metadata }) => `${metadata.uid}/kube-apiserver` in samples),
       diskMib: volumesIn(namespace).reduce((sum, volume) => sum + mibOf(volume), 0),

@@ -66,7 +66,7 @@ export async function deleteAdoption(prior: Adoption, context: Context): Promise
   const summary = `Cannot remove the old nodes of cluster ${prior.cluster}`;
   const kept = (code: string, detail: string): StateResponse<Adoption> => ({ state: prior, diagnostics: [error(code, summary, detail)] });
   const failed = (failure: Failure) => kept("adoption-failed", `${capital(describeFailure(failure))}. The next apply continues from here.`);
-  // The old endpoint is the only one before the migration, and ends with the DaemonSet after it.
+  // The old endpoint is the only one before the move, and ends with the DaemonSet after it.
   const reach = async (attribute: "access" | "old_access") => {
     const client = clientOf(prior, attribute, context);
     const standing = await readStanding(client, options.signal);

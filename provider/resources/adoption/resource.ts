@@ -1,4 +1,4 @@
-// honest_adoption: the old nodes of a kubeadm cluster, from before its control plane migrates until node groups have replaced them.
+// honest_adoption: the old nodes of a kubeadm cluster, from before its control plane moves until node groups have replaced them.
 import { firstFew } from "../../cluster/hosted/adoption/findings.js";
 import { defineResource } from "../../terraform/framework/define.js";
 import { warning } from "../../terraform/framework/diagnostic.js";

@@ -1,4 +1,4 @@
-// The attribute control_plane of honest_barrier: where the control plane runs, and the refusal to change that without a migration.
+// The attribute control_plane of honest_barrier: where the control plane runs, and the refusal to change that without a move.
 
 import { decodeValue } from "../../terraform/framework/decode.js";
 import { type Diagnostic, error } from "../../terraform/framework/diagnostic.js";
@@ -22,7 +22,7 @@ export const isRestoreAhead = (prior: Described, proposed: Described): boolean =
 
 const machines = "the cluster's machines";
 
-/** The place that the control plane runs in or migrates to, and the one that it leaves, as they read in a sentence. */
+/** The place that the control plane runs in or moves to, and the one that it leaves, as they read in a sentence. */
 function placesOf(barrier: Placed): { readonly at: string; readonly from: string | null } {
   const { shard, from, from_shard } = placeOf(barrier);
   const sources: Readonly<Record<string, string>> = { dedicated: machines, hosted: `shard ${from_shard}`, adopted: "the adopted machines" };

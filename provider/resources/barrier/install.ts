@@ -5,7 +5,7 @@ import { type Installed, installCore } from "../../cluster/components/install.js
 import { readFacts } from "../../cluster/lifecycle/facts/read.js";
 import { whileDelivering } from "../../cluster/lifecycle/membership/boot-delivery.js";
 import type { PendingNode } from "../../cluster/lifecycle/membership/member.js";
-import { migrationOf } from "../../cluster/lifecycle/rollout/migration-lease.js";
+import { moveOf } from "../../cluster/lifecycle/rollout/move-lease.js";
 import type { Diagnostic } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, StateResponse } from "../../terraform/framework/resource.js";
 import { known } from "../../terraform/framework/value.js";
@@ -15,7 +15,7 @@ import { clusterClient, clusterRunState, operationOptions } from "../shared/sess
 import { timeoutMs } from "../shared/timeouts.js";
 import { coreKubernetes, coreOf } from "./core.js";
 import { agentsNotReporting, dnsNotReady, keepUserError, notReadyError, partError, partNotReady, unknownVersion } from "./messages.js";
-import { isMigrating } from "./migration.js";
+import { isMoving } from "./move.js";
 import { isOn } from "./parts/evaluate.js";
 import { systemParts } from "./parts/registry.js";
 import type { Barrier } from "./schema.js";
@@ -81,8 +81,8 @@ export async function install(
   if (!finished.ok) return fail(notReadyError(input, finished.failure, true));
 
   const facts = await readFacts(client, context.signal);
-  // honest_move did not clean up: it never reached the state, or a snapshot from the time of a migration was restored.
-  if (facts.ok && migrationOf(facts.value.lease?.holder) && !isMigrating(planned)) {
+  // honest_move did not clean up: it never reached the state, or a snapshot from the time of a move was restored.
+  if (facts.ok && moveOf(facts.value.lease?.holder) && !isMoving(planned)) {
     const withdrawn = await (await import("../../cluster/hosted/move/request.js")).withdrawFromNodes(client, { signal: context.signal });
     if (!withdrawn.ok) return fail(notReadyError(input, withdrawn.failure, true));
   }

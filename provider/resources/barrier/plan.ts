@@ -16,7 +16,7 @@ import { isRestoreAhead, otherPlaceRefusal } from "./control-plane.js";
 import { coreKubernetes, coreOf, keptKubeRouter } from "./core.js";
 import { otherCasRefusal } from "./identity.js";
 import { keepUserError, partError, protectedError, repeatedRestoreError, secondBootstrapError } from "./messages.js";
-import { migrationRefusals } from "./migration.js";
+import { moveRefusals } from "./move.js";
 import { plannedNameCheck, sameNameProblems } from "./name-check.js";
 import { planParts } from "./parts/evaluate.js";
 import { systemParts } from "./parts/registry.js";
@@ -89,7 +89,7 @@ function refuseLosses({ prior, proposed, seen }: Change): readonly Diagnostic[] 
   return [
     ...otherCasRefusal(prior, proposed),
     ...otherPlaceRefusal(prior, proposed),
-    ...migrationRefusals(prior, proposed, seen),
+    ...moveRefusals(prior, proposed, seen),
     ...movedWorkerRefusals(prior, proposed),
   ];
 }

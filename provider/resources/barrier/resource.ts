@@ -16,7 +16,7 @@ import { controlPlaneOf, install } from "./install.js";
 import { integrationOf } from "./integration.js";
 import { oldProviderIdWarnings } from "./integration-checks.js";
 import { protectedError, unknownVersion } from "./messages.js";
-import { seenMigration } from "./migration.js";
+import { seenMove } from "./move.js";
 import { systemParts } from "./parts/registry.js";
 import { planBarrier } from "./plan.js";
 import type { Barrier } from "./schema.js";
@@ -70,7 +70,7 @@ export const honestBarrier: Resource = defineResource({
         ];
     return {
       state: { ...state, complete: complete && !tornDown },
-      private: { ...versions, ...seenMigration(facts.value.lease?.holder), ...seenShards(facts.value) },
+      private: { ...versions, ...seenMove(facts.value.lease?.holder), ...seenShards(facts.value) },
       diagnostics,
     };
   },

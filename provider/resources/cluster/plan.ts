@@ -4,7 +4,7 @@ import { cloudOf } from "../../../constructs/spec/defaults.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
 import { clusterInputs } from "../../composite/attributes.js";
 import { hasUnknownInput, parseSpec, plainInputs, problemDiagnostics } from "../../composite/input.js";
-import { evaluatePhases } from "../../composite/migration.js";
+import { evaluatePhases } from "../../composite/move.js";
 import { empty, storedInventoryOf } from "../../composite/state/checkpoint.js";
 import { parseStoredSpec } from "../../composite/stored-spec.js";
 import { describeReasons } from "../../composite/wait-reason.js";

@@ -3,7 +3,7 @@
 import { normalize } from "../../../constructs/spec/normalize.js";
 import { clusterInputs } from "../../composite/attributes.js";
 import { parseSpec, plainInputs, problemDiagnostics, riskWarnings } from "../../composite/input.js";
-import { evaluatePhases } from "../../composite/migration.js";
+import { evaluatePhases } from "../../composite/move.js";
 import { clusterType } from "../../composite/resource-types.js";
 import { placeOf } from "../../composite/state/paths.js";
 import { parseStoredSpec } from "../../composite/stored-spec.js";

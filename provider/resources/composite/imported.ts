@@ -1,4 +1,4 @@
-// Imports managed resources from a migration bundle: `terraform import honest_cluster.prod bundle:prod.bundle`. For a node group, the ID
+// Imports managed resources from a handover bundle: `terraform import honest_cluster.prod bundle:prod.bundle`. For a node group, the ID
 // is `bundle:prod.bundle#workers`.
 import { randomUUID } from "node:crypto";
 import { poolName } from "../../../constructs/spec/original-name.js";

@@ -1,6 +1,6 @@
 // What an operation of a managed resource works on: the desired objects, or a resource in the state.
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
-import type { Phased } from "../../composite/migration.js";
+import type { Phased } from "../../composite/move.js";
 import type { LookUp } from "../../composite/resolve.js";
 import type { Owner } from "../../composite/state/paths.js";
 

@@ -7,7 +7,7 @@ import { Account } from "../../composite/account.js";
 import type { Action } from "../../composite/change.js";
 import { blocksOf, deposedSuffix, forecast } from "../../composite/forecast.js";
 import { type Inventory, InventoryWriter } from "../../composite/instance.js";
-import { bothPhasesSteps, firstPhase } from "../../composite/migration.js";
+import { bothPhasesSteps, firstPhase } from "../../composite/move.js";
 import { type Plan, planAll } from "../../composite/plan.js";
 import { planAhead } from "../../composite/plan-ahead.js";
 import { pendingOf, type Reconciled, reasonsOf, reconcile } from "../../composite/reconcile.js";

@@ -130,7 +130,7 @@ export async function planControlPlane(
   const current: Partial<Hosted> = { id: prior.id, revision, running_version: version, pending: null, pending_count: 0 };
   const kept: Partial<Hosted> = { ...current, revision: prior.revision, running_version: prior.running_version };
   const wait = prior.revision === revision ? null : waitReason(prior, proposed, observed);
-  // A migration's source loses its members one by one, which is no drift.
+  // A move's source loses its members one by one, which is no drift.
   if (proposed.move === "leaves") return { planned: { ...proposed, ...kept }, private: held, diagnostics };
   if (wait && prior.revision !== "") {
     const pending: Partial<Hosted> = { pending: revision, pending_count: letters.length };

@@ -5,7 +5,7 @@ import { agentObject } from "../../cluster/components/agent.js";
 import { shardsOf } from "../../cluster/hosted/move/places.js";
 import { readFacts } from "../../cluster/lifecycle/facts/read.js";
 import { whileDelivering } from "../../cluster/lifecycle/membership/boot-delivery.js";
-import { describeTarget, migrationOf } from "../../cluster/lifecycle/rollout/migration-lease.js";
+import { describeTarget, moveOf } from "../../cluster/lifecycle/rollout/move-lease.js";
 import { defineResource } from "../../terraform/framework/define.js";
 import { type Diagnostic, error, warning } from "../../terraform/framework/diagnostic.js";
 import type { ApplyRequest, Context, DeleteRequest, Resource, StateResponse } from "../../terraform/framework/resource.js";
@@ -17,15 +17,15 @@ import { capital } from "../shared/messages.js";
 import { isLost, isSnapshotSkipped, lostVariable, noSnapshotVariable } from "../shared/overrides.js";
 import { clusterRunState, operationOptions } from "../shared/session.js";
 import { timeoutMs } from "../shared/timeouts.js";
-import type { Move } from "./schema.js";
-import { decodeMove, migrationFrom, moveSchema, stepsIn } from "./schema.js";
+import type { MoveValues } from "./schema.js";
+import { decodeMove, moveFrom, moveSchema, stepsIn } from "./schema.js";
 
 const needs = { dedicated: ["addresses"], hosted: ["shard", "replicas", "port_set", "access"] } as const;
 
 const invalid = (path: readonly string[], detail: string): Diagnostic =>
   error("invalid-value", `Invalid value for ${path.join(".")}`, detail, path);
 
-function sideProblems(config: Move, name: "from" | "to"): readonly Diagnostic[] {
+function sideProblems(config: MoveValues, name: "from" | "to"): readonly Diagnostic[] {
   const side = known(config[name]);
   const kind = side?.kind;
   if (side === null || (kind !== "dedicated" && kind !== "hosted")) return [];
@@ -33,7 +33,7 @@ function sideProblems(config: Move, name: "from" | "to"): readonly Diagnostic[] 
   return missing.map((field) => invalid([name, field], `${name}.${field} is required if ${name}.kind is "${kind}".`));
 }
 
-function pairProblems(config: Move): readonly Diagnostic[] {
+function pairProblems(config: MoveValues): readonly Diagnostic[] {
   const from = known(config.from);
   const to = known(config.to);
   if (from === null || to === null) return [];
@@ -45,10 +45,10 @@ function pairProblems(config: Move): readonly Diagnostic[] {
   );
 }
 
-const endOf = (value: Move): string => (value.hold === true ? "held" : "done");
+const endOf = (value: MoveValues): string => (value.hold === true ? "held" : "done");
 
-/** What the agents act on. Credentials, versions and timeouts change without another migration. */
-function requestOf(value: Move): string {
+/** What the agents act on. Credentials, versions and timeouts change without another move. */
+function requestOf(value: MoveValues): string {
   const [from, to] = [value.from, value.to].map((side) => ({ ...known(side), access: null }));
   return canonicalJson([from, to, value.hold]);
 }
@@ -56,20 +56,20 @@ function requestOf(value: Move): string {
 const finishOrReverse =
   "Apply again with control_plane.move to finish it, or exchange the two places to reverse it (docs/guides/move-control-plane.md).";
 
-async function run({ prior, planned }: ApplyRequest<Move>, context: Context, verb: "create" | "update"): Promise<StateResponse<Move>> {
+async function run({ prior, planned }: ApplyRequest<MoveValues>, context: Context, verb: "create" | "update"): Promise<StateResponse<MoveValues>> {
   const { cluster } = decodeMove(planned);
-  const state: Move = { ...planned, id: cluster, steps: stepsIn(planned), state: endOf(planned) };
+  const state: MoveValues = { ...planned, id: cluster, steps: stepsIn(planned), state: endOf(planned) };
   if (prior && prior.state === state.state && requestOf(prior) === requestOf(planned)) return { state };
-  const { migrate } = await import("../../cluster/hosted/move/run.js");
-  const migration = migrationFrom(planned, context);
+  const { runMove } = await import("../../cluster/hosted/move/run.js");
+  const move = moveFrom(planned, context);
   const given = known(planned.boot_stages) ?? [null];
-  const stages = migration.to.kind === "hosted" ? [] : await stagesOf(given, "control-plane");
+  const stages = move.to.kind === "hosted" ? [] : await stagesOf(given, "control-plane");
   const options = {
     ...operationOptions(context, timeoutMs(decodeMove(planned), verb), { cluster }),
     agent: agentObject(await packedAgent(context)),
     skipSnapshot: isSnapshotSkipped(cluster),
   };
-  const result = await whileDelivering(migration.client, stages, context.clock, () => migrate(migration, options));
+  const result = await whileDelivering(move.client, stages, context.clock, () => runMove(move, options));
   if (result.ok) return { state };
   const why = capital(describeFailure(result.failure));
   if (result.started) {
@@ -84,18 +84,18 @@ async function run({ prior, planned }: ApplyRequest<Move>, context: Context, ver
 }
 
 /** The last gate before a place is deleted. honest_barrier refuses the same at plan time, if it can read the cluster. */
-async function letGo({ prior, private: marks }: DeleteRequest<Move>, context: Context): Promise<StateResponse<Move>> {
-  // The resource is tainted. The next Create continues the migration.
+async function letGo({ prior, private: marks }: DeleteRequest<MoveValues>, context: Context): Promise<StateResponse<MoveValues>> {
+  // The resource is tainted. The next Create continues the move.
   if (marks.how !== "leave") return { state: null };
-  const migration = migrationFrom(prior, context);
-  const { cluster, client } = migration;
+  const move = moveFrom(prior, context);
+  const { cluster, client } = move;
   const call = { signal: context.signal };
   const shared = clusterRunState(context, accessFrom(prior));
   const facts = await readFacts(client, context.signal);
-  const lease = facts.ok ? migrationOf(facts.value.lease?.holder) : null;
+  const lease = facts.ok ? moveOf(facts.value.lease?.holder) : null;
   const unfinished = facts.ok ? lease?.finished === false : prior.state !== "done";
   // An adopted cluster is not this configuration's to destroy, and would lose its quorum with the hosted members.
-  const destroyed = (shared.isTornDown || (facts.ok && facts.value.tornDown)) && migration.from.kind !== "adopted";
+  const destroyed = (shared.isTornDown || (facts.ok && facts.value.tornDown)) && move.from.kind !== "adopted";
   if (unfinished && !destroyed && !shared.isRestoring && !isLost(cluster)) {
     const target = describeTarget(lease ?? { shard: decodeMove(prior).to.shard });
     const detail = `Its control plane is migrating to ${target}, and both places may hold etcd's votes. Nothing was deleted. ${finishOrReverse} To delete it all the same, set ${lostVariable}=${cluster} for one run.`;
@@ -104,7 +104,7 @@ async function letGo({ prior, private: marks }: DeleteRequest<Move>, context: Co
   const { withdrawFromNodes, withdrawFromShard } = await import("../../cluster/hosted/move/request.js");
   const withdrawn = await Promise.all([
     ...(facts.ok ? [withdrawFromNodes(client, call)] : []),
-    ...shardsOf(migration).map((place) => withdrawFromShard(cluster, place, call)),
+    ...shardsOf(move).map((place) => withdrawFromShard(cluster, place, call)),
   ]);
   const diagnostics = withdrawn.flatMap((outcome) =>
     outcome.ok

@@ -1,7 +1,7 @@
 // Attributes of honest_move, and their decoding.
 import { memberLetters, memberName } from "../../../constructs/spec/hosted-names.js";
 import { kubernetesVersion } from "../../../constructs/spec/spellings.js";
-import { type ControlPlanePlace, type Migration, migrationSteps } from "../../cluster/hosted/move/places.js";
+import { type ControlPlanePlace, type Move, moveSteps } from "../../cluster/hosted/move/places.js";
 import { decoder } from "../../terraform/framework/decode.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import type { Attributes, Schema } from "../../terraform/framework/schema.js";
@@ -60,7 +60,7 @@ const attributes = {
   state: { type: "string", computed: true, description: '"done"; "held" with `hold`; "moving" after an apply that did not see the end.' },
 } as const satisfies Attributes;
 
-export type Move = Values<typeof attributes>;
+export type MoveValues = Values<typeof attributes>;
 export const decodeMove = decoder(attributes);
 
 export const moveSchema: Schema<typeof attributes> = {
@@ -70,14 +70,14 @@ export const moveSchema: Schema<typeof attributes> = {
   attributes,
 };
 
-function placeOf(value: Move, side: "from" | "to", context: Context): ControlPlanePlace {
+function placeOf(value: MoveValues, side: "from" | "to", context: Context): ControlPlanePlace {
   const { kind, addresses, shard, replicas, port_set, access } = decodeMove(value)[side];
   if (kind !== "hosted") return { kind, addresses };
   const management = clusterClient(context, accessFrom({ access }));
   return { kind, shard: shard ?? "", replicas: replicas ?? 0, portSet: port_set === 1 ? 1 : 0, management };
 }
 
-export function migrationFrom(value: Move, context: Context): Migration {
+export function moveFrom(value: MoveValues, context: Context): Move {
   const { cluster, version, endpoint_name, endpoint_address, endpoint_port, hold } = decodeMove(value);
   return {
     cluster,
@@ -91,7 +91,7 @@ export function migrationFrom(value: Move, context: Context): Migration {
 }
 
 /** null while they are unknown. They need neither ports nor addresses, so a plan usually has them. */
-function memberNames(cluster: string | null, side: Move["from"]): readonly string[] | null {
+function memberNames(cluster: string | null, side: MoveValues["from"]): readonly string[] | null {
   const { kind, addresses, shard, replicas } = known(side) ?? {};
   if (kind === "adopted") return ["each adopted control plane node"];
   if (kind !== "hosted") return isObject(addresses) ? Object.keys(addresses).sort() : null;
@@ -99,7 +99,7 @@ function memberNames(cluster: string | null, side: Move["from"]): readonly strin
   return memberLetters.slice(0, replicas).map((letter) => memberName(cluster, shard, letter));
 }
 
-export function stepsIn(value: Move): Move["steps"] {
+export function stepsIn(value: MoveValues): MoveValues["steps"] {
   const [from, to] = [value.from, value.to].map((side) => memberNames(known(value.cluster), side));
-  return from && to && !isUnknown(value.hold) ? migrationSteps(from, to, value.hold === true) : unknown;
+  return from && to && !isUnknown(value.hold) ? moveSteps(from, to, value.hold === true) : unknown;
 }

@@ -9,7 +9,7 @@ const defaults = { reads: 20, writes: 2 } as const;
 const windowSeconds = 20;
 const failuresPerWindow = 20;
 
-/** One project must not fill a shard's queue. Every other request needs a cluster, and a cluster has one run at a time. */
+/** One project must not fill a runner group's queue. Every other request needs a cluster, and a cluster has one run at a time. */
 export async function limitCreates(tx: Database, { id, settings }: Project): Promise<void> {
   const most = 10 * (settings.rate?.writes ?? defaults.writes);
   const waiting = tx.selectFrom("resources").where("project_id", "=", id).whereRef("generation", ">", "settled_generation");

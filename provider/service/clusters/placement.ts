@@ -1,4 +1,4 @@
-// Gives a new cluster its shard, its name in the cloud and its addresses.
+// Gives a new cluster its runner group, its name in the cloud and its addresses.
 import { sql } from "kysely";
 import { addressAt, parseCidr } from "../../../constructs/spec/cidr.js";
 import { parse } from "../../../constructs/spec/parse.js";
@@ -22,7 +22,7 @@ export interface Placement {
   readonly gateway: string | null;
 }
 
-async function emptiestShard(tx: Database): Promise<string> {
+async function emptiestRunnerGroup(tx: Database): Promise<string> {
   const { rows } = await sql<{ name: string }>`
     select s.name from shards s left join clusters c on c.shard = s.name and not c.is_network and c.detached_at is null
     group by s.name having count(c.id) < s.capacity order by count(c.id), s.name limit 1`.execute(tx);
@@ -65,7 +65,7 @@ function gatewayOf(cidr: unknown): string | null {
 /** Inserts the cluster's row. */
 export async function place(tx: Database, project: Project, id: string, nextSlug: () => string, tags: Tags): Promise<Placement> {
   await limitCreates(tx, project);
-  // Shards and local ranges are shared by all projects, which the project's own lock does not cover.
+  // Runner groups and local ranges are shared by all projects, which the project's own lock does not cover.
   await sql`select pg_advisory_xact_lock(hashtext('honest-paas/placement'))`.execute(tx);
   const network = await sharedConfig(tx, project);
   const local = isLocal(project.settings.cluster);
@@ -74,7 +74,7 @@ export async function place(tx: Database, project: Project, id: string, nextSlug
   const gateway = local ? gatewayOf(own?.cidr ?? network.cidr) : null;
   await tx
     .insertInto("clusters")
-    .values({ id, project_id: project.id, shard: await emptiestShard(tx), slot, local_cidr: own?.cidr ?? null, local_gateway: gateway })
+    .values({ id, project_id: project.id, shard: await emptiestRunnerGroup(tx), slot, local_cidr: own?.cidr ?? null, local_gateway: gateway })
     .execute();
   const spec = merged(config ? { vpc_config: config } : {}, await bindAddress(tx, project, id, tags));
   return { clusterId: id, slug: own?.slug ?? nextSlug(), spec, gateway };

@@ -41,7 +41,7 @@ const wideActions = {
   "read-billing": ["owner", "billing"],
   /** Read and export the audit log. */
   "read-audit": ["owner", "auditor"],
-  /** Read and change the fleet: shards, rollouts and the health of all clusters. */
+  /** Read and change the fleet: runner groups, rollouts and the health of all clusters. */
   operate: ["operator"],
 } as const satisfies Record<string, readonly AnyRole[]>;
 

@@ -25,8 +25,8 @@ export function plannerCluster(member: Member, now: number): RolloutCluster {
 }
 
 /**
- * The planner's step, except that a shard's last wave does not hold up the next shard while it only waits for windows. Otherwise weekly
- * windows would cost a week for each shard.
+ * The planner's step, except that a runner group's last wave does not hold up the next runner group while it only waits for windows. Otherwise weekly
+ * windows would cost a week for each runner group.
  */
 export function nextStep(rollout: Rollout): RolloutStep {
   const step = nextRolloutStep(rollout);

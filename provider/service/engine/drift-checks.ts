@@ -17,10 +17,10 @@ const mostQueued = 2;
 export const enqueueDriftChecks = ({ db, shard }: Schedules): Promise<void> =>
   db.transaction().execute(async (tx) => {
     await sql`select pg_advisory_xact_lock(hashtext(${`honest-paas/drift/${shard}`}))`.execute(tx);
-    const inShard = tx.selectFrom("checks").innerJoin("clusters", "id", "cluster_id").select("id").where("shard", "=", shard);
+    const inGroup = tx.selectFrom("checks").innerJoin("clusters", "id", "cluster_id").select("id").where("shard", "=", shard);
     // A check that DBOS gave up must not block the others for good.
-    const queued = (await inShard.where("drift_queued_at", ">", secondsFromNow(-3_600)).execute()).map(({ id }) => id);
-    const due = inShard.where("drift_due", "<=", sql<Date>`now()`).orderBy("drift_due");
+    const queued = (await inGroup.where("drift_queued_at", ">", secondsFromNow(-3_600)).execute()).map(({ id }) => id);
+    const due = inGroup.where("drift_due", "<=", sql<Date>`now()`).orderBy("drift_due");
     const candidates = (await due.limit(mostQueued).execute()).filter(({ id }) => !queued.includes(id));
     for (const { id } of candidates.slice(0, Math.max(0, mostQueued - queued.length))) {
       await tx.updateTable("checks").set({ drift_queued_at: sql<Date>`now()` }).where("cluster_id", "=", id).execute();

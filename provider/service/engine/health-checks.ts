@@ -1,4 +1,4 @@
-// The health check of every cluster in a shard. It takes no lease, so it goes on during a run.
+// The health check of every cluster in a runner group. It takes no lease, so it goes on during a run.
 import { isDeepStrictEqual } from "node:util";
 import { sql } from "kysely";
 import { messageOf } from "../../base/error-message.js";
@@ -28,7 +28,7 @@ const batchSize = 50;
 /** How soon a plan is repeated for a cluster that is unhealthy or was busy. */
 export const retrySeconds = ({ healthSeconds, driftSeconds }: Schedules): number => Math.min(driftSeconds, healthSeconds * 10);
 
-/** Enrolls the clusters whose create has succeeded. A random first drift check spreads a shard's plans over the interval. */
+/** Enrolls the clusters whose create has succeeded. A random first drift check spreads a runner group's plans over the interval. */
 export async function enroll({ db, shard, driftSeconds }: Schedules): Promise<void> {
   await sql`insert into checks (cluster_id, drift_due)
     select r.id, now() + make_interval(secs => random() * ${driftSeconds}) from resources r join clusters c on c.id = r.id
@@ -37,7 +37,7 @@ export async function enroll({ db, shard, driftSeconds }: Schedules): Promise<vo
     on conflict do nothing`.execute(db);
 }
 
-/** The shard's runners share the work: each claims clusters that are due. */
+/** The runner group's runners share the work: each claims clusters that are due. */
 async function claimDue({ db, shard }: Schedules, before: Date): Promise<readonly { cluster_id: string; health_at: Date }[]> {
   const { rows } = await sql<{ cluster_id: string; health_at: Date }>`with due as materialized (
       select k.cluster_id from checks k join clusters c on c.id = k.cluster_id

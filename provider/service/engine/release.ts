@@ -1,4 +1,4 @@
-// A shard belongs to one release of honest-paas. Runners of a newer one take it only after they have planned all its clusters.
+// A runner group belongs to one release of honest-paas. Runners of a newer one take it only after they have planned all its clusters.
 import { setMaxListeners } from "node:events";
 import { sql } from "kysely";
 import semver from "semver";
@@ -8,7 +8,7 @@ import { barrierType } from "../../composite/resource-types.js";
 import { changeLines } from "../core/health.js";
 import type { JobResult, Snapshot } from "../core/reconcile.js";
 import { serviceActor } from "../fleet/own-change.js";
-import { acceptRelease } from "../fleet/shards.js";
+import { acceptRelease } from "../fleet/runner-groups.js";
 import type { Database } from "../store/database.js";
 import type { Candidate } from "../store/fleet-tables.js";
 import { planCluster } from "./cluster-run.js";
@@ -42,8 +42,8 @@ async function verify(schedules: Schedules, { release, concurrency }: RunnerOpti
       .where("name", "=", shard)
       .where("release", "!=", release);
   await enroll(schedules);
-  const inShard = db.selectFrom("checks").innerJoin("clusters", "id", "cluster_id").select("id").where("shard", "=", shard);
-  const open = await inShard.where("verified_release", "is distinct from", release).execute();
+  const inGroup = db.selectFrom("checks").innerJoin("clusters", "id", "cluster_id").select("id").where("shard", "=", shard);
+  const open = await inGroup.where("verified_release", "is distinct from", release).execute();
   if (open.length === 0) return "passed";
   await report([]).where(sql`candidate->>'release'`, "is distinct from", release).execute();
   const blockers: Blocker[] = [];
@@ -67,11 +67,11 @@ async function verify(schedules: Schedules, { release, concurrency }: RunnerOpti
   return "blocked";
 }
 
-/** Starts the runner as soon as its release holds the shard, and stops it when another release takes the shard. */
-export async function startShardRunner(options: RunnerOptions): Promise<Runner> {
+/** Starts the runner as soon as its release holds the runner group, and stops it when another release takes the runner group. */
+export async function startRunnerForRelease(options: RunnerOptions): Promise<Runner> {
   const { db, shard, release, log, leaseSeconds } = options;
   await db.updateTable("shards").set({ release }).where("name", "=", shard).where("release", "is", null).execute();
-  // For an unknown shard, startRunner has the error.
+  // For an unknown runner group, startRunner has the error.
   const holder = async (): Promise<string> =>
     (await db.selectFrom("shards").select("release").where("name", "=", shard).executeTakeFirst())?.release ?? release;
   const others = db.selectFrom("runners").select("id").where("shard", "=", shard).where("release", "!=", release);

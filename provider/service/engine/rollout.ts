@@ -75,7 +75,7 @@ export async function continuePatches({ db, shard }: Schedules): Promise<void> {
   for (const member of await started.where("c.shard", "=", shard).execute())
     await db.transaction().execute((tx) =>
       ownChange(tx, member.cluster_id, "PatchCluster", async (change, snapshot) => {
-        // The shard's other runner may have been faster.
+        // The runner group's other runner may have been faster.
         const row = memberOf(tx, member).where("state", "=", "updating");
         if (!(await row.set({ message: "" }).returning("state").executeTakeFirst())) return;
         const progress = await continuePatch(change, snapshot, member.version);
@@ -85,7 +85,7 @@ export async function continuePatches({ db, shard }: Schedules): Promise<void> {
     );
 }
 
-/** Takes over a rollout whose next step is queued in a shard without a free runner. */
+/** Takes over a rollout whose next step is queued in a runner group without a free runner. */
 export const adoptRollouts = ({ db, shard, leaseSeconds }: Schedules): Promise<void> =>
   db.transaction().execute(async (tx) => {
     const running = tx.selectFrom("rollouts").select("id").where("status", "=", "running").forNoKeyUpdate().skipLocked();

@@ -16,9 +16,9 @@ import { takesPart } from "./patch.js";
 export type RolloutRow = Selectable<Tables["rollouts"]>;
 
 export interface RolloutRequest {
-  /** A Kubernetes patch. null applies each shard's release of honest-paas to its clusters. */
+  /** A Kubernetes patch. null applies each runner group's release of honest-paas to its clusters. */
   readonly version: string | null;
-  /** These go first, the canary shard at their head. The others follow by name. */
+  /** These go first, the canary runner group at their head. The others follow by name. */
   readonly shards?: readonly string[] | undefined;
   /** In seconds. */
   readonly soak?: number | undefined;
@@ -75,7 +75,7 @@ export async function enqueueTick(tx: Database, id: string, shard: string, delay
   await enqueueWork(tx, { workflow: rolloutWorkflow, shard, id, tick, delaySeconds });
 }
 
-async function shardOrder(tx: Database, first: readonly string[]): Promise<string[]> {
+async function groupOrder(tx: Database, first: readonly string[]): Promise<string[]> {
   const names = (await tx.selectFrom("shards").select("name").orderBy("name").execute()).map(({ name }) => name);
   const unknown = first.find((name) => !names.includes(name));
   if (unknown !== undefined) throw invalid("shards", `got ${JSON.stringify(unknown.slice(0, 70))}. Allowed: ${names.join(", ")}.`);
@@ -90,7 +90,7 @@ export const startRollout = (db: Database, actor: string, request: RolloutReques
       throw invalid("version", `got ${JSON.stringify(version.slice(0, 40))}. Allowed: ${supportedVersionsText}.`);
     const id = randomUUID();
     const track = version === null ? "release" : minorOf(version);
-    const order = await shardOrder(tx, first);
+    const order = await groupOrder(tx, first);
     const members = (await fleetClusters(tx)).filter(({ cluster, groups }) => takesPart(cluster, groups, version));
     const shards = order.filter((name) => members.some(({ cluster }) => cluster.shard === name));
     if (shards[0] === undefined) {

@@ -10,7 +10,7 @@ import { fleetClusters, type RolloutRow } from "./rollouts.js";
 
 const timeOf = (at: Date | null | undefined): string | null => at?.toISOString() ?? null;
 
-export async function shardViews(db: Database) {
+export async function runnerGroupViews(db: Database) {
   const [shards, clusters, runners, verified] = await Promise.all([
     db.selectFrom("shards").selectAll().orderBy("name").execute(),
     fleetClusters(db),

@@ -56,7 +56,7 @@ export async function createNetwork(
   const local_cidr = isLocal(cluster) ? network.cidr : null;
   if (await tx.selectFrom("clusters").select("id").where("local_cidr", "=", local_cidr).executeTakeFirst())
     throw new Refusal("conflict", `The range ${local_cidr} of project ${name} is in use on the local cloud. Choose another network.cidr.`);
-  // A shard without room may have no runner yet.
+  // A runner group without room may have no runner yet.
   const shard = await tx.selectFrom("shards").select("name").orderBy("capacity", "desc").orderBy("name").executeTakeFirstOrThrow();
   const id = randomUUID();
   await tx.insertInto("clusters").values({ id, project_id: projectId, shard: shard.name, local_cidr, is_network: true }).execute();

@@ -6,7 +6,7 @@ import { Gauge } from "prom-client";
 import type { Metrics } from "../clusters/metrics.js";
 import type { Database } from "../store/database.js";
 
-interface ShardRow {
+interface RunnerGroupRow {
   readonly name: string;
   readonly clusters: number;
   readonly pending: number;
@@ -28,11 +28,11 @@ const gauges = {
 export function healthRoutes(db: Database, { registry }: Metrics): Hono<{ Bindings: HttpBindings }> {
   const registers = [registry];
   const up = new Gauge({ name: "honest_paas_database_up", help: "1 if PostgreSQL answered this scrape.", registers });
-  const byShard = Object.entries(gauges).map(
+  const byGroup = Object.entries(gauges).map(
     ([key, help]) =>
       [key as keyof typeof gauges, new Gauge({ name: `honest_paas_shard_${key}`, help, labelNames: ["shard"], registers })] as const,
   );
-  const shards = sql<ShardRow>`
+  const shards = sql<RunnerGroupRow>`
     select s.name,
       (select count(*) from clusters c where c.shard = s.name and not c.is_network and c.detached_at is null)::int as clusters,
       (select count(distinct c.id) from resources r join clusters c on c.id = r.cluster_id
@@ -56,7 +56,7 @@ export function healthRoutes(db: Database, { registry }: Metrics): Hono<{ Bindin
   return app.get("/metrics", async (http) => {
     const result = await shards.execute(db).catch(() => undefined);
     up.set(result ? 1 : 0);
-    for (const [key, gauge] of byShard) {
+    for (const [key, gauge] of byGroup) {
       gauge.reset();
       for (const row of result?.rows ?? []) gauge.set({ shard: row.name }, row[key]);
     }

@@ -14,7 +14,7 @@ import { createMetrics } from "../clusters/metrics.js";
 import type { Service } from "../clusters/service.js";
 import { consoleRoutes } from "../console/routes.js";
 import type { Log } from "../core/log.js";
-import { startShardRunner } from "../engine/release.js";
+import { startRunnerForRelease } from "../engine/release.js";
 import type { RunnerOptions } from "../engine/runner.js";
 import { probeCluster } from "../fleet/probe.js";
 import { type Database, isUnavailable } from "../store/database.js";
@@ -99,7 +99,7 @@ export async function startService(options: ProcessOptions): Promise<Started> {
     listeners.push(main);
     const onRun = (outcome: string, seconds: number): void => metrics.runs.observe({ outcome }, seconds);
     const running =
-      runner && (await startShardRunner({ probe: probeCluster, ...runner, databaseUrl: options.databaseUrl, db, vault, log, onRun }));
+      runner && (await startRunnerForRelease({ probe: probeCluster, ...runner, databaseUrl: options.databaseUrl, db, vault, log, onRun }));
     log("info", "started", { host: address.host, port: main.port, api: api !== null, shard: runner?.shard });
     return { port: main.port, stop: async () => void (await Promise.all([closeAll(), running?.stop()])) };
   } catch (cause) {

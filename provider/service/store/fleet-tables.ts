@@ -1,4 +1,4 @@
-// The tables of shards, scheduled checks and rollouts, as Kysely sees them.
+// The tables of runner groups, scheduled checks and rollouts, as Kysely sees them.
 import type { ColumnType, Generated } from "kysely";
 import type { Window } from "../../cluster/lifecycle/rollout/window.js";
 import type { RolloutPolicy } from "../../fleet/waves.js";
@@ -8,7 +8,7 @@ type Jsonb<T> = ColumnType<T, string | null | undefined, string | null>;
 export const rolloutStatuses = ["running", "paused", "halted", "finished", "cancelled"] as const;
 export const memberStates = ["pending", "updating", "updated", "failed", "skipped"] as const;
 
-/** A release of honest-paas whose runners wait for a shard. */
+/** A release of honest-paas whose runners wait for a runner group. */
 export interface Candidate {
   readonly release: string;
   /** The first clusters whose plan is not empty. */
@@ -33,7 +33,7 @@ export interface FleetTables {
   readonly management_clusters: { name: string; handle: Buffer; usage_at: Date | null };
   readonly rollouts: {
     id: string;
-    /** A Kubernetes patch; null applies each shard's release of honest-paas. */
+    /** A Kubernetes patch; null applies each runner group's release of honest-paas. */
     version: string | null;
     /** The minor version, or "release". A track has one unfinished rollout. */
     track: string;

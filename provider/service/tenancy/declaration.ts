@@ -1,4 +1,4 @@
-// The file of `serve apply`: shards, organizations, projects and service accounts.
+// The file of `serve apply`: runner groups, organizations, projects and service accounts.
 
 import { Ajv } from "ajv";
 import { mapMembers } from "../../../constructs/spec/normalize.js";

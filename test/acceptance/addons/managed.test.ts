@@ -47,7 +47,7 @@ async function cli(w: Workspace, ...words: string[]): Promise<string> {
   return lines.join("\n");
 }
 
-it("keeps the addons of a protected cluster that is removed from the app, and migrates them to honest_cluster", async () => {
+it("keeps the addons of a protected cluster that is removed from the app, and hands them over to honest_cluster", async () => {
   const { folder, dataOf, props } = await start();
   const program: Program = {
     props: { ...props, deletionProtection: true, addons: { first: { manifest: manifest("first", "$" + "{literal}") } } },
@@ -73,7 +73,7 @@ it("keeps the addons of a protected cluster that is removed from the app, and mi
   expect((await managed.plan()).text).toContain("1 to import, 0 to add, 0 to change, 0 to destroy");
 });
 
-it("survives a failed addon in a new honest_cluster, and migrates a separate honest_addon to the constructs", async () => {
+it("survives a failed addon in a new honest_cluster, and hands a separate honest_addon over to the constructs", async () => {
   const { folder, dataOf, cluster, props } = await start();
   const managed = await folder();
   const separate = { cluster: "$" + "{honest_cluster.this.handle}", addon_name: "separate", manifest: manifest("separate") };

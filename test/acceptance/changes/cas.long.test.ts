@@ -1,7 +1,7 @@
 // Every way to give a running cluster new CAs, under a real Terraform and over a fake cluster.
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import type { Workspace } from "../../support/programs/terraform.js";
-import { managed } from "../managed/fixture.js";
+import { managed } from "../composite/fixture.js";
 import { fixture, type Json } from "../membership/fixture.js";
 
 afterEach(() => vi.unstubAllEnvs());

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Json } from "../../../provider/base/json.js";
 import type { Block } from "../../../provider/composite/forecast.js";
 import { effectOf, fields, lossesIn, samplesOf, trialOf } from "../../support/spec-changes/matrix.js";
-import { type Managed, managed } from "../managed/fixture.js";
+import { type Managed, managed } from "../composite/fixture.js";
 
 // Samples with a cluster of their own would each need an apply.
 const trials = [...fields.keys()]

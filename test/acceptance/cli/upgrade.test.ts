@@ -6,7 +6,7 @@ import { shellWord } from "../../../provider/base/shell.js";
 import { run } from "../../support/clusters/demo-project.js";
 import { must } from "../../support/clusters/user-project.js";
 import { serveProvider } from "../../support/fakes/providers/served-provider.js";
-import { managed } from "../managed/fixture.js";
+import { managed } from "../composite/fixture.js";
 import { tool } from "./fixture.js";
 
 const root = resolve(import.meta.dirname, "../../..");

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { managedHcloud } from "../../support/fixtures/managed-hcloud.js";
-import { blocks, managed } from "../managed/fixture.js";
+import { blocks, managed } from "../composite/fixture.js";
 
 it("shows a token in no plan, log or machine, and changes it in place", async () => {
   const cloud = await managedHcloud();

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { filled, mapTexts } from "../../support/fixtures/kept-state.js";
 import type { PlanJson } from "../../support/programs/terraform.js";
-import { blocks } from "../managed/fixture.js";
+import { blocks } from "../composite/fixture.js";
 import { readGolden, thisCheckout } from "./checkout.js";
 import { objectsOfType, type Recording, stackKinds, startStack, type TestStack } from "./stacks.js";
 

@@ -72,7 +72,7 @@ it("gives a name to only one of two simultaneous clusters, and frees the other's
   expect(must(await listClaims(server.client, "names"))).toHaveLength(1);
 });
 
-it("keeps its node ports through a migration and the loss of a Service", async () => {
+it("keeps its node ports through a move and the loss of a Service", async () => {
   const claim = await shard("ports", 1);
   const apply = async (moving: boolean, pinned = {}) => {
     const found = await claim("demo", { moving });

@@ -167,7 +167,7 @@ it("starts a patch in the window and halts at a bad canary, while a tenant's upd
   expect(await lab.operator("POST", `/fleet/rollouts/${id}/cancel`)).toMatchObject({ status: "cancelled" });
 });
 
-it("gives the shard to a newer release only when its plans are empty, and follows the release channel", async () => {
+it("gives the runner group to a newer release only when its plans are empty, and follows the release channel", async () => {
   const { eks } = await lab.tenant("upgraded", { cluster: { iaas: { local: {} }, upgrade_policy: { release_channel: "stable" } } });
   await eks.cluster("behind", { version: "1.35" });
   const revert = lab.set("drift", "@99.0.0");

@@ -1,4 +1,4 @@
-// 1,200 clusters in three shards: placement, a bad patch, a killed runner, and a pause. Terraform and the clusters are fakes.
+// 1,200 clusters in three runner groups: placement, a bad patch, a killed runner, and a pause. Terraform and the clusters are fakes.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Json } from "../../../provider/base/json.js";
 import { inParallel } from "../../../provider/base/parallel.js";
@@ -34,7 +34,7 @@ beforeAll(async () => {
 });
 afterAll(() => lab?.close());
 
-it("spreads new clusters evenly over the shards", { timeout: 1_800_000 }, async () => {
+it("spreads new clusters evenly over the runner groups", { timeout: 1_800_000 }, async () => {
   const { eks } = await lab.tenant("many", { ...inCloud, cluster: { ...inCloud.cluster, upgrade_policy: { release_channel: "regular" } } });
   await inParallel(
     Array.from({ length: total }, (_, n) => `c${n}`),
@@ -81,7 +81,7 @@ it("goes on after its runner was killed, and starts nothing while it is paused",
   expect(await lab.audited("PatchCluster")).toHaveLength(total);
 });
 
-it("moves idle clusters only as far as a shard has room", async () => {
+it("moves idle clusters only as far as a runner group has room", async () => {
   const moved = Math.min(each, 500 - each);
   expect(await lab.operator("POST", "/fleet/shards/east/move", { to: "west", count: 500 })).toEqual({ moved });
   expect((await shards()).map(({ clusters }) => clusters)).toEqual([each, each - moved, each + moved]);

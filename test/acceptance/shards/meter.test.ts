@@ -208,7 +208,7 @@ it("counts a restarted container from zero", async () => {
   expect(await total()).toEqual({ ...charged(30), cpu_milliseconds: 5_000 });
 });
 
-it("charges nothing while the API does not answer or a migration runs, but does once that is done", async () => {
+it("charges nothing while the API does not answer or a move runs, but does once that is done", async () => {
   const one = meter();
   const serve = (ready: boolean) => succeeded(api.client.patch(keyOf(pod), { status: apiServerStatus(ready) }, { subresource: "status" }));
   await after(0, one);
@@ -254,7 +254,7 @@ it("leaves a record of a newer format alone, and says so", async () => {
   expect(await stored()).toMatchObject([{ data }]);
 });
 
-it("may read no Secret and no ConfigMap of a tenant but that of its migration, and may change no claim", async () => {
+it("may read no Secret and no ConfigMap of a tenant but that of its move, and may change no claim", async () => {
   const client = clientWith(account);
   const calls = [
     client.list("v1", "Secret", { namespace: tenant.namespace }),

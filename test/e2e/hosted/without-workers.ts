@@ -60,7 +60,7 @@ export const withoutWorkers: HostedScenario = {
       await expect.poll(readWhileUnready, { timeout: 180_000, interval: 1_000 }).toBe("kept");
     });
 
-    it("refuses a change of mode without a migration", async () => {
+    it("refuses a change of mode without a move", async () => {
       project?.change('{ mode = "hosted", hosted = { shard = var.shard } }', '{ mode = "dedicated" }');
       const plan = await project?.terraform("plan", "-input=false");
       project?.change('{ mode = "dedicated" }', '{ mode = "hosted", hosted = { shard = var.shard } }');

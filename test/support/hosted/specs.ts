@@ -28,7 +28,7 @@ export const shardOn = (cloud: CloudName, name = "one") => ({
 /** These clouds balance only within one network. */
 export const sharesNetwork = (cloud: CloudName): boolean => cloud === "k2" || cloud === "hcloud";
 
-/** `controlPlane`: more fields. The machines' settings stay only if a migration needs them. */
+/** `controlPlane`: more fields. The machines' settings stay only if a move needs them. */
 export function hostedInput(cloud: CloudName, controlPlane: Json = {}, more: Json = {}): Json {
   const input = inputOf(cloud, { own: sharesNetwork(cloud) });
   const dedicated = input.control_plane as Json;

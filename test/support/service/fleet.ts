@@ -29,7 +29,7 @@ export function fleetClient(base: string, key: Pick<AccessKey, "id" | "secret">)
 
 export type FleetLab = Awaited<ReturnType<typeof startFleetLab>>;
 
-/** One API process, and a runner with these flags for each shard. */
+/** One API process, and a runner with these flags for each runner group. */
 export async function startFleetLab(shards: readonly string[], flags: readonly string[] = fastRunner) {
   const lab = await startLab();
   await declare(lab.db, lab.vault, { shards: Object.fromEntries(shards.map((name) => [name, { capacity: 500 }])) }, {});

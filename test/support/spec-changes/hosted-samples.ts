@@ -1,4 +1,4 @@
-// Sample changes of a hosted control plane and of a migration.
+// Sample changes of a hosted control plane and of a move.
 import type { CloudName } from "../../../constructs/spec/defaults.js";
 import { hostedInput, managementAccess, shardOn } from "../hosted/specs.js";
 import type { Patch, Sample } from "./samples.js";
@@ -48,7 +48,7 @@ export function hostedSamples(cloud: CloudName): Readonly<Record<string, Sample>
     "control_plane.adopt.endpoint": { to: "https://192.0.2.10:6443" },
     "control_plane.adopt.pki_folder": { to: "/pki" },
     "control_plane.adopt.endpoint_names": { to: ["old.example.com"] },
-    // Reverses a migration.
+    // Reverses a move.
     "control_plane.move.from": { given: toHosted, to: "hosted", with: { "control_plane.mode": "dedicated" } },
   };
 }

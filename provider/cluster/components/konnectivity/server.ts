@@ -60,7 +60,7 @@ export const egressSelector = (pki: string) => ({
   })),
 });
 
-/** etcd reaches peers outside its namespace, which exist only during a migration, through a node. */
+/** etcd reaches peers outside its namespace, which exist only during a move, through a node. */
 export const etcdProxyEnvironment = (namespace: string): Readonly<Record<string, string>> => ({
   HTTPS_PROXY: proxyUrl,
   // etcd's JSON gateway dials its own listen address.

@@ -71,7 +71,7 @@ function ofShard(hosted: HostedEvidence, { refused, reach }: Evidence): readonly
     const found = troubleOf(pod, report ? readiness(report).reason : "", hosted);
     return found ? [{ ...found, what: `${members[n]} ${found.what}` }] : [];
   });
-  // The members at one end of a migration are idle by design.
+  // The members at one end of a move are idle by design.
   if (hosted.moving && refused === null) return [];
   if (troubles.length > 0)
     return [

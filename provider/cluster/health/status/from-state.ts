@@ -89,7 +89,7 @@ export function clusterState(state: State, cluster: string): ClusterState {
   };
 }
 
-/** The configured etcd members. During a migration they are at both ends, so only those that vote are reported. */
+/** The configured etcd members. During a move they are at both ends, so only those that vote are reported. */
 export function controlPlaneNames({ machines, hosted = [] }: ClusterState): readonly string[] {
   if (hosted.some(({ moving }) => moving)) return [];
   return [...machines.filter(({ role }) => role === "control-plane").map(({ name }) => name), ...hosted.flatMap(({ members }) => members)];

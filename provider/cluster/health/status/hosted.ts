@@ -12,7 +12,7 @@ export interface HostedReport {
   /** In the management cluster. */
   readonly namespace: string;
   readonly members: readonly string[];
-  /** The control plane is migrating to or from this shard. */
+  /** The control plane is moving to or from this shard. */
   readonly moving: boolean;
 }
 
@@ -34,7 +34,7 @@ export function managementAccess(shard: string, { access }: Attributes): Cluster
   };
 }
 
-/** Empty for a dedicated control plane; two during a migration between shards. */
+/** Empty for a dedicated control plane; two during a move between shards. */
 export const hostedIn = (state: State, cluster: string): readonly { readonly report: HostedReport; readonly access: ClusterAccess }[] =>
   attributesIn(state, "honest_hosted_slot")
     .filter((slot) => slot.cluster === cluster)

@@ -2,7 +2,7 @@
 
 import { bootGeneration } from "../../../../constructs/spec/boot-generation.js";
 import type { NodeFacts } from "../../lifecycle/rollout/facts.js";
-import { describeTarget, migrationOf } from "../../lifecycle/rollout/migration-lease.js";
+import { describeTarget, moveOf } from "../../lifecycle/rollout/move-lease.js";
 import { snapshotConcerns } from "../../lifecycle/rollout/snapshots.js";
 import { mixedVersions } from "../../lifecycle/rollout/versions.js";
 import { nodesInTransition } from "../features/autoscaling.js";
@@ -151,12 +151,12 @@ function ofMissing({ nodes }: Found, { memberships }: ClusterState): readonly Pr
 
 function ofLease({ lease }: Found): readonly Problem[] {
   if (lease === null) return [];
-  const migration = migrationOf(lease.holder);
-  if (migration?.finished)
+  const move = moveOf(lease.holder);
+  if (move?.finished)
     return [
-      note(`The control plane has migrated to ${describeTarget(migration)}. Remove control_plane.move and apply to delete the old one.`),
+      note(`The control plane has migrated to ${describeTarget(move)}. Remove control_plane.move and apply to delete the old one.`),
     ];
-  if (migration) return [note(`The control plane has been migrating to ${describeTarget(migration)} for ${span(lease.age_sec * 1000)}.`)];
+  if (move) return [note(`The control plane has been migrating to ${describeTarget(move)} for ${span(lease.age_sec * 1000)}.`)];
   const text = `Replacement or removal of ${lease.holder} has been in progress for ${span(lease.age_sec * 1000)}${lease.drained ? " (node drained)" : ""}`;
   return [lease.age_sec > longLeaseSec ? problem(`${text}. An apply was interrupted; apply again.`) : note(`${text}.`)];
 }

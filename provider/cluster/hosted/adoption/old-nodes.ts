@@ -1,4 +1,4 @@
-// The old nodes of an adopted cluster: prepared before the control plane migrates, drained and removed after node groups have joined.
+// The old nodes of an adopted cluster: prepared before the control plane moves, drained and removed after node groups have joined.
 import type { KubeClient } from "../../../clients/kube/client.js";
 import { readMarker } from "../../../clients/kube/marker.js";
 import { type KubeObject, keyOf, systemNamespace } from "../../../clients/kube/object.js";
@@ -56,7 +56,7 @@ export async function prepareOldNodes(
 
 export interface Standing {
   readonly old: readonly KubeObject[];
-  /** The control plane has migrated and the cluster stays, so the old nodes are to be drained. */
+  /** The control plane has moved and the cluster stays, so the old nodes are to be drained. */
   readonly adopted: boolean;
   /** Whether a node of a node group could take pods. */
   readonly hasRoom: boolean;
@@ -73,7 +73,7 @@ export async function readStanding(client: KubeClient, signal: AbortSignal): Pro
   if (!servers.ok) return servers;
   return ok({
     old: nodes.value.filter(isOld),
-    // The mirror pod of an API server outlives a node that failed during the migration.
+    // The mirror pod of an API server outlives a node that failed during the move.
     adopted: !marker.value.tornDown && (marker.value.complete || servers.value.length === 0),
     hasRoom: nodes.value.some((node) => !isOld(node) && readiness(node).ready && !isUnschedulable(node)),
   });

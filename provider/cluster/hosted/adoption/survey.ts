@@ -169,7 +169,7 @@ export async function survey(client: KubeClient, call: CallOptions): Promise<Out
 export const flagsOf = ({ staticPods }: Survey, component: Component): Readonly<Record<string, string>> =>
   staticPods.find((pod) => pod.component === component)?.flags ?? {};
 
-/** By node name; null for a member whose peer URL is not of the form that a migration expects. */
+/** By node name; null for a member whose peer URL is not of the form that a move expects. */
 export const etcdAddresses = ({ staticPods }: Survey): Readonly<Record<string, string | null>> =>
   Object.fromEntries(
     staticPods

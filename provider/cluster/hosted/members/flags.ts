@@ -128,7 +128,7 @@ export const etcdConfig = (input: PodInput): object => ({
   "listen-metrics-urls": `http://0.0.0.0:${memberPorts.etcdMetrics}`,
   "client-transport-security": tls("server"),
   // etcd compares the names in a peer's certificate with its source address, which Services and tunnels change. It accepts a certificate
-  // without names from any address, so a machine's etcd needs no new flag for a migration.
+  // without names from any address, so a machine's etcd needs no new flag for a move.
   "peer-transport-security": {
     ...tls("peer"),
     "client-cert-file": `${pki}/etcd/peer-client.crt`,

@@ -46,6 +46,6 @@ export interface ControlPlaneInput extends PodInput {
   readonly restoreSource: RestoreSource | null;
   /** The `data` of the ConfigMaps and Secrets that a machine's agent reads from kube-system, by name, not encoded. */
   readonly agentObjects: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** The part of this control plane in a migration; null outside one. */
+  /** The part of this control plane in a move; null outside one. */
   readonly move: "joins" | "leaves" | null;
 }

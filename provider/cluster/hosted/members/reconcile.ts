@@ -169,7 +169,7 @@ export async function reconcile(operation: Reconciling, members: readonly Member
   const missing = input.letters.filter((letter) => !members.some((member) => member.letter === letter));
   const present = [...missing, ...members.map(({ letter }) => letter)];
   const route = () => routeApi(operation, input.mayBootstrap ? ["a"] : present);
-  // The migration decides when a member joins, and nothing is restarted during it.
+  // The move decides when a member joins, and nothing is restarted during it.
   if (input.move !== null) return inOrder([prepare, route, () => applyMembers(operation, missing, members)]);
   const { first, rest } = updateSteps(operation, members);
   const surplus = members.filter(({ letter }) => !input.letters.includes(letter));

@@ -1,4 +1,4 @@
-// The two places of a migration, their etcd members, and the steps between them. Pure.
+// The two places of a move, their etcd members, and the steps between them. Pure.
 import {
   hostedNamespace,
   konnectivityPort,
@@ -25,7 +25,7 @@ export interface InShard {
 }
 export type ControlPlanePlace = Machines | InShard;
 
-export interface Migration {
+export interface Move {
   readonly cluster: string;
   readonly version: string;
   readonly endpoint: { readonly name: string; readonly address: string; readonly port: number };
@@ -47,11 +47,11 @@ export function membersOf(cluster: string, place: ControlPlanePlace): readonly {
   }));
 }
 
-export const shardsOf = ({ from, to }: Migration): readonly InShard[] => [from, to].filter((place) => place.kind === "hosted");
-export const tunnelPorts = (migration: Migration): readonly number[] => shardsOf(migration).map(({ portSet }) => konnectivityPort(portSet));
+export const shardsOf = ({ from, to }: Move): readonly InShard[] => [from, to].filter((place) => place.kind === "hosted");
+export const tunnelPorts = (move: Move): readonly number[] => shardsOf(move).map(({ portSet }) => konnectivityPort(portSet));
 
 /** As move_step.py takes them, except that the old members leave in the order in which their agents ask. */
-export function migrationSteps(from: readonly string[], to: readonly string[], hold: boolean): readonly string[] {
+export function moveSteps(from: readonly string[], to: readonly string[], hold: boolean): readonly string[] {
   const leaving = hold ? [] : from.map((name) => `${name}: drains its API server, hands over leadership and leaves etcd`);
   // How many have left once `joined` new members serve: all that are too many.
   const gone = (joined: number): number => (joined === 0 ? 0 : Math.max(0, from.length + joined - to.length));

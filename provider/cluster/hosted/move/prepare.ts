@@ -12,8 +12,8 @@ import { snapshotsReport } from "../../lifecycle/facts/snapshots-report.js";
 import { type OperationOptions, waitOptions } from "../../lifecycle/membership/operation.js";
 import type { Facts } from "../../lifecycle/rollout/facts.js";
 import { memberObjects } from "../members/layout.js";
-import { type Migration, membersOf, namespaceOf, tunnelPorts } from "./places.js";
-import { migrationBlocker } from "./preflight.js";
+import { type Move, membersOf, namespaceOf, tunnelPorts } from "./places.js";
+import { moveBlocker } from "./preflight.js";
 import { memberNodesOf, moveReports, setKeys } from "./request.js";
 
 /** Longer than a report takes to go stale. */
@@ -28,7 +28,7 @@ export interface Sides {
   readonly to: readonly KubeObject[];
 }
 
-async function readSides({ cluster, client, from, to }: Migration, signal: AbortSignal): Promise<Outcome<Sides>> {
+async function readSides({ cluster, client, from, to }: Move, signal: AbortSignal): Promise<Outcome<Sides>> {
   const nodes = await client.list("v1", "Node", { signal });
   if (!nodes.ok) return nodes;
   const old = await memberNodesOf(cluster, from, nodes.value, { signal });
@@ -38,22 +38,22 @@ async function readSides({ cluster, client, from, to }: Migration, signal: Abort
   return ok({ nodes: nodes.value, from: old.value, to: target.value });
 }
 
-export function checkCluster(migration: Migration, options: OperationOptions): Promise<Outcome<Facts>> {
-  const { client, version } = migration;
+export function checkCluster(move: Move, options: OperationOptions): Promise<Outcome<Facts>> {
+  const { client, version } = move;
   const look = async (): Promise<Outcome<PollResult<Facts>>> => {
-    const [sides, lease] = await Promise.all([readSides(migration, options.signal), client.get(leaseKey, { signal: options.signal })]);
+    const [sides, lease] = await Promise.all([readSides(move, options.signal), client.get(leaseKey, { signal: options.signal })]);
     if (!sides.ok) return sides;
     if (!lease.ok) return lease;
     const { nodes, from } = sides.value;
     const facts = factsOf({ nodes: [...nodes, ...from], lease: lease.value, marker: undefined, at: client.now() });
-    const why = migrationBlocker({ facts, version, hasNode: nodes.some((node) => readiness(node).ready) });
+    const why = moveBlocker({ facts, version, hasNode: nodes.some((node) => readiness(node).ready) });
     return ok(why === null ? done(facts) : notYet(why));
   };
   return poll(look, waitOptions(options, "running the preflight checks", checksMs));
 }
 
 /** Asks `member` for a snapshot, or withdraws the request. */
-export function requestSnapshot({ cluster, client, from }: Migration, asked: SnapshotAsked | null, signal?: AbortSignal) {
+export function requestSnapshot({ cluster, client, from }: Move, asked: SnapshotAsked | null, signal?: AbortSignal) {
   const data = { [snapshotRequest]: asked && JSON.stringify({ do: "snapshot", node: asked.member, at: asked.at }) };
   return from.kind === "hosted"
     ? setKeys(from.management, configMap(memberObjects.requests, namespaceOf(cluster, from)), data, { signal })
@@ -65,34 +65,34 @@ export interface SnapshotAsked {
   readonly at: string;
 }
 
-/** What the migration still waits for, or null. New machines report only after they have joined, and adopted ones have no such report. */
-function unprepared(migration: Migration, { nodes, from, to }: Sides, serial: number): string | null {
+/** What the move still waits for, or null. New machines report only after they have joined, and adopted ones have no such report. */
+function unprepared(move: Move, { nodes, from, to }: Sides, serial: number): string | null {
   const reporting = new Set(moveReports([...from, ...to], serial).map(({ name }) => name));
   const expected = [
-    ...(migration.from.kind === "adopted" ? [] : membersOf(migration.cluster, migration.from)),
-    ...(migration.to.kind === "hosted" ? membersOf(migration.cluster, migration.to) : []),
+    ...(move.from.kind === "adopted" ? [] : membersOf(move.cluster, move.from)),
+    ...(move.to.kind === "hosted" ? membersOf(move.cluster, move.to) : []),
   ];
   const silent = expected.map(({ name }) => name).filter((name) => !reporting.has(name));
   if (silent.length > 0) return `the agent of ${silent.join(", ")} has not confirmed the migration`;
-  const closed = tunnelPorts(migration).filter((port) => !nodes.some((node) => isConnected(node, port)));
+  const closed = tunnelPorts(move).filter((port) => !nodes.some((node) => isConnected(node, port)));
   return closed.length > 0 ? `no node's konnectivity agent is connected to port ${closed.join(" or ")} of the load balancer` : null;
 }
 
 export async function awaitPrepared(
-  migration: Migration,
+  move: Move,
   serial: number,
   snapshot: SnapshotAsked | null,
   options: OperationOptions,
 ): Promise<Outcome<void>> {
   const look = async (): Promise<Outcome<PollResult<void>>> => {
-    const sides = await readSides(migration, options.signal);
+    const sides = await readSides(move, options.signal);
     if (!sides.ok) return sides;
     const taker = sides.value.from.find(({ metadata }) => metadata.name === snapshot?.member);
     const reply = taker && snapshotsReport(taker)?.asked;
     if (snapshot && reply?.at === snapshot.at && reply.problem !== null)
       return timedOut(`${snapshot.member} cannot take an etcd snapshot: ${reply.problem}`);
     const saving = snapshot && reply?.at !== snapshot.at ? `${snapshot.member} is taking an etcd snapshot` : null;
-    const why = unprepared(migration, sides.value, serial) ?? saving;
+    const why = unprepared(move, sides.value, serial) ?? saving;
     return ok(why === null ? done(undefined) : notYet(why));
   };
   return poll(look, waitOptions(options, "preparing the migration", readyMs));

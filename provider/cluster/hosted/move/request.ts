@@ -8,8 +8,8 @@ import { tunnelsOf } from "../../components/konnectivity/tunnels.js";
 import { policyConfigMap } from "../../components/policy.js";
 import { readMemberNodes } from "../../lifecycle/facts/member-reports.js";
 import { annotation, number, record, string } from "../../lifecycle/facts/node-status.js";
-import { migrationOf } from "../../lifecycle/rollout/migration-lease.js";
-import { type ControlPlanePlace, type InShard, type Migration, membersOf, namespaceOf, tunnelPorts } from "./places.js";
+import { moveOf } from "../../lifecycle/rollout/move-lease.js";
+import { type ControlPlanePlace, type InShard, type Move, membersOf, namespaceOf, tunnelPorts } from "./places.js";
 
 /** In the namespace of each shard that takes part. The meter bills nothing while its `state` is not "done". */
 export const moveConfigMap = "move";
@@ -18,9 +18,9 @@ const policyKey = configMap(policyConfigMap);
 /** "preparing" changes no membership: nodes only connect to konnectivity and learn the members' names. */
 export type RequestState = "preparing" | "moving" | "done";
 
-export const requestOf = (migration: Migration, state: RequestState, serial: number): string => {
-  const { cluster, endpoint, hold, from, to } = migration;
-  const tunnels = tunnelsOf(endpoint.name, tunnelPorts(migration));
+export const requestOf = (move: Move, state: RequestState, serial: number): string => {
+  const { cluster, endpoint, hold, from, to } = move;
+  const tunnels = tunnelsOf(endpoint.name, tunnelPorts(move));
   return JSON.stringify({ serial, state, hold, endpoint, from: membersOf(cluster, from), to: membersOf(cluster, to), tunnels });
 };
 
@@ -41,16 +41,16 @@ export const sendToShard = (cluster: string, place: InShard, state: RequestState
 export const withdrawFromShard = (cluster: string, place: InShard, call: CallOptions): Promise<Outcome<unknown>> =>
   place.management.delete(configMap(moveConfigMap, namespaceOf(cluster, place)), call);
 
-/** Removes the nodes' request and releases a migration's lease. */
+/** Removes the nodes' request and releases a move's lease. */
 export async function withdrawFromNodes(client: KubeClient, call: CallOptions): Promise<Outcome<unknown>> {
   const removed = await client.patch(policyKey, { data: { move: null } }, call);
   if (!removed.ok && !isNotFound(removed.failure)) return removed;
   const lease = await readLease(client, call);
-  return lease.ok && lease.value && migrationOf(lease.value.holder) ? freeLease(client, lease.value.holder, call) : lease;
+  return lease.ok && lease.value && moveOf(lease.value.holder) ? freeLease(client, lease.value.holder, call) : lease;
 }
 
 /** Deletes what hosted members that have left wrote into the cluster (honest_member/member_report.py and member_cluster.py). */
-export async function forgetSource({ cluster, client, from, to }: Migration, call: CallOptions): Promise<Outcome<unknown>> {
+export async function forgetSource({ cluster, client, from, to }: Move, call: CallOptions): Promise<Outcome<unknown>> {
   if (from.kind !== "hosted") return ok(null);
   const reports = configMap("honest-paas-members");
   if (to.kind === "hosted")

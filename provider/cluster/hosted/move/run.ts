@@ -1,11 +1,11 @@
-// Starts a migration and waits for its end. The agents do the work, so it continues if this process dies, and the next run only waits.
+// Starts a move and waits for its end. The agents do the work, so it continues if this process dies, and the next run only waits.
 import { readLease, takeLease } from "../../../clients/kube/lease.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { describeFailure, type Failure, type Outcome, ok, timedOut } from "../../../clients/kube/outcome.js";
 import { done, notYet, type PollResult, poll } from "../../../clients/kube/poll.js";
 import { type OperationOptions, waitOptions } from "../../lifecycle/membership/operation.js";
-import { migrationHolder, migrationOf } from "../../lifecycle/rollout/migration-lease.js";
-import { type Migration, shardsOf } from "./places.js";
+import { moveHolder, moveOf } from "../../lifecycle/rollout/move-lease.js";
+import { type Move, shardsOf } from "./places.js";
 import { awaitPrepared, checkCluster, requestSnapshot } from "./prepare.js";
 import {
   forgetSource,
@@ -21,14 +21,14 @@ import {
   withdrawFromShard,
 } from "./request.js";
 
-export interface MigrationOptions extends OperationOptions {
-  /** The ConfigMap with this release's node agent. Older agents know no migration. */
+export interface MoveOptions extends OperationOptions {
+  /** The ConfigMap with this release's node agent. Older agents know no move. */
   readonly agent: KubeObject;
   readonly skipSnapshot: boolean;
 }
 
 /** `started`: the agents may have changed etcd's membership, and go on doing so. */
-export type MigrationResult = { readonly ok: true } | { readonly ok: false; readonly started: boolean; readonly failure: Failure };
+export type MoveResult = { readonly ok: true } | { readonly ok: false; readonly started: boolean; readonly failure: Failure };
 
 const retry = <T>(what: string, options: OperationOptions, step: () => Promise<Outcome<T>>, limitMs?: number): Promise<Outcome<T>> =>
   poll(
@@ -39,16 +39,16 @@ const retry = <T>(what: string, options: OperationOptions, step: () => Promise<O
     waitOptions(options, what, limitMs),
   );
 
-const targetOf = ({ to }: Migration): string | null => (to.kind === "hosted" ? to.shard : null);
+const targetOf = ({ to }: Move): string | null => (to.kind === "hosted" ? to.shard : null);
 
-export async function migrate(migration: Migration, options: MigrationOptions): Promise<MigrationResult> {
-  const { client } = migration;
+export async function runMove(move: Move, options: MoveOptions): Promise<MoveResult> {
+  const { client } = move;
   const call = { signal: options.signal };
   const lease = await retry("reading the rollout lease", options, () => readLease(client, call), 2 * 60_000);
   if (!lease.ok) return { ...lease, started: false };
-  const earlier = migrationOf(lease.value?.holder);
+  const earlier = moveOf(lease.value?.holder);
   // Half-way through, the members are not all healthy in the sense of the checks, and a reversal must not wait for that.
-  const resumed = earlier !== null && (!earlier.finished || earlier.shard === targetOf(migration));
+  const resumed = earlier !== null && (!earlier.finished || earlier.shard === targetOf(move));
   const serial = await retry("reading the previous request", options, () => nextSerial(client, call));
   if (!serial.ok) return { ...serial, started: resumed };
   // Under a manager of its own, so that the fields of honest_barrier's apply set stay.
@@ -57,43 +57,43 @@ export async function migrate(migration: Migration, options: MigrationOptions): 
   );
   if (!agent.ok) return { ...agent, started: resumed };
   if (!resumed) {
-    const prepared = await prepare(migration, serial.value, earlier === null, options);
+    const prepared = await prepare(move, serial.value, earlier === null, options);
     if (!prepared.ok) return { ...prepared, started: false };
   }
-  const moved = await move(migration, serial.value + 1, lease.value?.holder, options);
+  const moved = await exchangeMembers(move, serial.value + 1, lease.value?.holder, options);
   return moved.ok ? { ok: true } : { ...moved, started: true };
 }
 
-/** `first`: no earlier migration has left a request, so a failure withdraws this one. */
-async function prepare(migration: Migration, serial: number, first: boolean, options: MigrationOptions): Promise<Outcome<unknown>> {
-  const { cluster, client, from } = migration;
+/** `first`: no earlier move has left a request, so a failure withdraws this one. */
+async function prepare(move: Move, serial: number, first: boolean, options: MoveOptions): Promise<Outcome<unknown>> {
+  const { cluster, client, from } = move;
   const { signal, clock } = options;
-  const checked = from.kind === "adopted" ? ok(null) : await checkCluster(migration, options);
+  const checked = from.kind === "adopted" ? ok(null) : await checkCluster(move, options);
   if (!checked.ok) return checked;
   const member = options.skipSnapshot ? undefined : Object.keys(checked.value?.etcd ?? {}).sort()[0];
   const snapshot = member === undefined ? null : { member, at: new Date(clock.now()).toISOString() };
   const steps: readonly (() => Promise<Outcome<unknown>>)[] = [
-    () => send(migration, "preparing", serial, options),
-    async () => (snapshot ? retry("asking for a snapshot", options, () => requestSnapshot(migration, snapshot, signal)) : ok(null)),
-    () => awaitPrepared(migration, serial, snapshot, options),
+    () => send(move, "preparing", serial, options),
+    async () => (snapshot ? retry("asking for a snapshot", options, () => requestSnapshot(move, snapshot, signal)) : ok(null)),
+    () => awaitPrepared(move, serial, snapshot, options),
   ];
   let outcome: Outcome<unknown> = ok(null);
   for (const step of steps) if (outcome.ok) outcome = await step();
   // With a signal of its own, because Ctrl-C has aborted the caller's. What remains after a failure here changes no membership.
   const call = { signal: AbortSignal.timeout(10_000) };
-  if (snapshot) await requestSnapshot(migration, null, call.signal);
+  if (snapshot) await requestSnapshot(move, null, call.signal);
   if (!outcome.ok && first)
-    await Promise.all([withdrawFromNodes(client, call), ...shardsOf(migration).map((place) => withdrawFromShard(cluster, place, call))]);
+    await Promise.all([withdrawFromNodes(client, call), ...shardsOf(move).map((place) => withdrawFromShard(cluster, place, call))]);
   return outcome;
 }
 
-async function send(migration: Migration, state: RequestState, serial: number, options: OperationOptions): Promise<Outcome<unknown>> {
-  const { cluster, client, to } = migration;
-  const request = requestOf(migration, state, serial);
+async function send(move: Move, state: RequestState, serial: number, options: OperationOptions): Promise<Outcome<unknown>> {
+  const { cluster, client, to } = move;
+  const request = requestOf(move, state, serial);
   const call = { signal: options.signal };
   const sent = await retry("sending the request to the nodes", options, () => sendToNodes(client, request, call));
   if (!sent.ok) return sent;
-  for (const place of shardsOf(migration).toReversed()) {
+  for (const place of shardsOf(move).toReversed()) {
     // The reason for a reversal may be that this shard is down. The others then remove its members.
     const optional = place !== to && state !== "preparing";
     const write = () => sendToShard(cluster, place, state, request, call);
@@ -105,34 +105,34 @@ async function send(migration: Migration, state: RequestState, serial: number, o
 }
 
 async function hold(
-  migration: Migration,
+  move: Move,
   finished: boolean,
   over: string | undefined,
   options: OperationOptions,
 ): Promise<Outcome<string>> {
-  const holder = migrationHolder({ shard: targetOf(migration), finished });
+  const holder = moveHolder({ shard: targetOf(move), finished });
   const taken = await retry("taking the rollout lease", options, () =>
-    takeLease(migration.client, holder, { signal: options.signal, over }),
+    takeLease(move.client, holder, { signal: options.signal, over }),
   );
   if (!taken.ok) return taken;
   return taken.value ? ok(holder) : timedOut("another run has taken the rollout lease");
 }
 
-async function move(migration: Migration, serial: number, over: string | undefined, options: OperationOptions): Promise<Outcome<unknown>> {
-  const held = await hold(migration, false, over, options);
+async function exchangeMembers(move: Move, serial: number, over: string | undefined, options: OperationOptions): Promise<Outcome<unknown>> {
+  const held = await hold(move, false, over, options);
   if (!held.ok) return held;
-  const sent = await send(migration, "moving", serial, options);
+  const sent = await send(move, "moving", serial, options);
   if (!sent.ok) return sent;
-  const ended = await poll(() => progress(migration, serial, options.signal), waitOptions(options, "migrating the control plane"));
+  const ended = await poll(() => progress(move, serial, options.signal), waitOptions(options, "migrating the control plane"));
   if (!ended.ok || ended.value === "held") return ended;
-  const tidied = await retry("removing the old members' reports", options, () => forgetSource(migration, { signal: options.signal }));
+  const tidied = await retry("removing the old members' reports", options, () => forgetSource(move, { signal: options.signal }));
   if (!tidied.ok) return tidied;
-  const told = await send(migration, "done", serial, options);
-  return told.ok ? hold(migration, true, held.value, options) : told;
+  const told = await send(move, "done", serial, options);
+  return told.ok ? hold(move, true, held.value, options) : told;
 }
 
 async function progress(
-  { cluster, client, from, to }: Migration,
+  { cluster, client, from, to }: Move,
   serial: number,
   signal: AbortSignal,
 ): Promise<Outcome<PollResult<string>>> {

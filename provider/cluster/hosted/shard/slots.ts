@@ -15,7 +15,7 @@ export interface Tenant {
   readonly size: string;
   readonly replicas: number;
   readonly version: string;
-  /** Whether the control plane is migrating to or from this shard. */
+  /** Whether the control plane is moving to or from this shard. */
   readonly moving: boolean;
   readonly portSet: PortSet;
 }

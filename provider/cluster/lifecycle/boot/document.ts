@@ -80,7 +80,7 @@ export interface DocumentInputs {
   readonly labels: Readonly<Record<string, string>>;
   /** The API server has been reached at least once, so the document does not permit a bootstrap. */
   readonly born: boolean;
-  /** The control plane is migrating to this machine from a shard. @default false */
+  /** The control plane is moving to this machine from a shard. @default false */
   readonly joins?: boolean;
   /** Set while the snapshot named in the spec has yet to be restored. @default null */
   readonly restore?: RestoreSource | null;

@@ -5,7 +5,7 @@ import { type Failure, type Outcome, ok, timedOut } from "../../../clients/kube/
 import { done, isTransient, notYet, poll } from "../../../clients/kube/poll.js";
 import { factsOf, readClusterObjects } from "../facts/read.js";
 import type { Facts } from "../rollout/facts.js";
-import { migrationOf } from "../rollout/migration-lease.js";
+import { moveOf } from "../rollout/move-lease.js";
 import { abandonedBy, type PreflightVerdict, runPreflightChecks } from "../rollout/preflight.js";
 import { waitOptions } from "./operation.js";
 import type { Removal } from "./removal-types.js";
@@ -16,7 +16,7 @@ const outageMs = 15_000;
 
 /**
  * "drain": the node is alive. "gone": it is dead or declared lost, so no drain. "unseen": declared lost while the API is unreachable.
- * "moved": a migration has taken it out of etcd, and only its pods are left.
+ * "moved": a move has taken it out of etcd, and only its pods are left.
  */
 export type Passed = "drain" | "moved" | "gone" | "unseen" | "nothing to do";
 
@@ -85,7 +85,7 @@ function isOutage({ shared }: Removal, failure: Failure, lasted: boolean): boole
 
 /** Without a Ready worker its pods have nowhere to go, and their disruption budgets would block the drain. */
 function hasMovedOut({ node, lost }: Removal, { lease, nodes }: Facts): boolean {
-  if (lost || node.role !== "control-plane" || migrationOf(lease?.holder)?.finished !== true) return false;
+  if (lost || node.role !== "control-plane" || moveOf(lease?.holder)?.finished !== true) return false;
   return nodes[node.nodeName]?.ready === true && Object.values(nodes).some(({ pool, ready }) => ready && pool !== node.pool);
 }
 

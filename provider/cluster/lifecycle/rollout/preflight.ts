@@ -3,7 +3,7 @@
 // and one with a broken kubelet would both count as down already, and two healthy voters would be removed.
 
 import type { Facts, LeaseFacts } from "./facts.js";
-import { migrationOf } from "./migration-lease.js";
+import { moveOf } from "./move-lease.js";
 import { isAre, list, membersUnreachable, withVerb } from "./name-list.js";
 
 export interface PreflightInput {
@@ -155,14 +155,14 @@ export function heldByOther(facts: Facts, name: string): LeaseFacts | null {
 /** The holder of an abandoned lease: a run ended before releasing it, and the node has left both etcd and the cluster. */
 export function abandonedBy(facts: Facts): string | undefined {
   const { lease, etcd, nodes } = facts;
-  if (migrationOf(lease?.holder)?.finished === false) return undefined;
+  if (moveOf(lease?.holder)?.finished === false) return undefined;
   return lease !== null && !(lease.holder in etcd || lease.holder in nodes) ? lease.holder : undefined;
 }
 
 /** A replacement machine releases the lease once it is serving, so a held lease means that the node is not back yet. */
 function checkOtherLease(lease: LeaseFacts, facts: Facts): PreflightVerdict {
   const { holder, drained, drain } = lease;
-  if (migrationOf(holder)) return wait("G6", "lease-held", "the control plane is migrating");
+  if (moveOf(holder)) return wait("G6", "lease-held", "the control plane is migrating");
   const { ageSec } = drain ?? lease;
   const node = facts.nodes[holder];
   // Only the agent tells the drained machine from its replacement, which has the same name and the same etcd member.

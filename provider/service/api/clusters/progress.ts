@@ -20,7 +20,7 @@ const mostStreams = 100;
 /** Open streams in this process, by project. */
 const streams = new Map<string, number>();
 
-/** Why work on a cluster of this shard cannot start; null if a runner is there. */
+/** Why work on a cluster of this runner group cannot start; null if a runner is there. */
 export async function missingRunner(db: Database, shard: string): Promise<string | null> {
   const alive = db.selectFrom("runners").select("id").where("shard", "=", shard).where("alive_until", ">", sql<Date>`now()`);
   return (await alive.executeTakeFirst()) ? null : `No runner of shard ${shard} is reporting. The request is kept until one starts.`;

@@ -1,8 +1,8 @@
-// The operator's view of all shards, and rollouts.
+// The operator's view of all runner groups, and rollouts.
 import { Type } from "@sinclair/typebox";
 import { findRollout, policyBounds, type Steering, startRollout, steerRollout } from "../../fleet/rollouts.js";
-import { acceptRelease, moveClusters } from "../../fleet/shards.js";
-import { rolloutView, rolloutViews, shardViews, troubledClusters } from "../../fleet/views.js";
+import { acceptRelease, moveClusters } from "../../fleet/runner-groups.js";
+import { rolloutView, rolloutViews, runnerGroupViews, troubledClusters } from "../../fleet/views.js";
 import type { Database } from "../../store/database.js";
 import { rolloutStatuses } from "../../store/fleet-tables.js";
 import { wide } from "../access.js";
@@ -14,7 +14,7 @@ const count = Type.Integer();
 const Name = Type.String({ minLength: 1, maxLength: 63 });
 const common = { tag: "Fleet", access: wide("operate") };
 
-const Shard = object(
+const RunnerGroup = object(
   {
     name: text,
     capacity: count,
@@ -74,8 +74,8 @@ export const fleetRoutes = [
     summary: "List the shards with their releases, versions and health",
     method: "GET",
     path: "/fleet/shards",
-    answer: object({ items: Type.Array(Shard) }),
-    handle: async ({ service }) => ({ items: await shardViews(service.db) }),
+    answer: object({ items: Type.Array(RunnerGroup) }),
+    handle: async ({ service }) => ({ items: await runnerGroupViews(service.db) }),
   }),
   route({
     ...common,

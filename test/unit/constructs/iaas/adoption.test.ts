@@ -27,7 +27,7 @@ function resourcesOf(given: object) {
   return new Map(mapCluster(spec, build(spec), mappingOf(spec)).map((resource) => [resource.name, resource]));
 }
 
-it("imports the keys, and migrates through the old endpoint once the old nodes are prepared", () => {
+it("imports the keys, and moves through the old endpoint once the old nodes are prepared", () => {
   const resources = resourcesOf(input());
   expect(resources.get("pki")?.args.import_folder).toBe("/pki");
   expect(resources.get("move")?.args.access).toMatchObject({ endpoint: adopt.endpoint, server_name: "kubernetes" });

@@ -87,7 +87,7 @@ it("selects the management cluster's control plane nodes on Hetzner", () => {
   ]);
 });
 
-it("has both ends of a migration behind the load balancer, with a listener for each hosted member", () => {
+it("has both ends of a move behind the load balancer, with a listener for each hosted member", () => {
   const [toHosted] = argsOf(resourcesOf(hostedInput("local", { move: { from: "dedicated" } })), "honest_local_balancer");
   expect(Object.keys(toHosted?.backends ?? {})).toEqual(["demo-cp-a", "demo-cp-b", "demo-cp-c", "one-0", "one-1"]);
   expect(Object.keys(toHosted?.listeners ?? {})).toEqual(["one-konnectivity", "one-peer-a", "one-peer-b", "one-peer-c"]);

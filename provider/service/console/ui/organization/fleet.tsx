@@ -1,4 +1,4 @@
-// The operator's page: shards, versions, rollouts and clusters in trouble.
+// The operator's page: runner groups, versions, rollouts and clusters in trouble.
 import { Chips } from "../clusters/tabs.js";
 import { type AnswerOf, call, useAction, useApi } from "../kit/api.js";
 import { Dialog, Input } from "../kit/dialog.js";
@@ -69,7 +69,7 @@ function OneRollout({ of, reload }: { readonly of: Rollout; readonly reload: () 
   );
 }
 
-const Shards = ({ items }: AnswerOf<"GET /fleet/shards">) => (
+const RunnerGroups = ({ items }: AnswerOf<"GET /fleet/shards">) => (
   <>
     <Table
       name="Shards"
@@ -123,7 +123,7 @@ export function FleetPage() {
   return (
     <Page title="Fleet" actions={starter}>
       <Card title="Shards">
-        <Show of={useApi("GET /fleet/shards", {}, every)}>{(data) => <Shards {...data} />}</Show>
+        <Show of={useApi("GET /fleet/shards", {}, every)}>{(data) => <RunnerGroups {...data} />}</Show>
       </Card>
       <Card title="Rollouts">
         <Show of={rollouts}>

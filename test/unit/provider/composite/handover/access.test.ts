@@ -3,7 +3,7 @@ import { constructsProgram, managedConfiguration } from "../../../../../provider
 import { fromConstructs } from "../../../../../provider/composite/handover/from-constructs.js";
 import { applied, programOf } from "../../../../support/fixtures/handed-over.js";
 
-it("migrates issuers, key rotations and the audit log, and writes no key of its bucket", () => {
+it("hands over issuers, key rotations and the audit log, and writes no key of its bucket", () => {
   const s3 = { endpoint: "https://s3.example.com", bucket: "audit", access_key_id: "canary-id", secret_access_key: "canary-key" };
   const issuer = { name: "corp", issuer_url: "https://id.example.com", audiences: ["a"], required_claims: { tenant_id: "1" } };
   const settings = {

@@ -3,7 +3,7 @@
 import { Fn } from "cdktf";
 import { describe, expect, it } from "vitest";
 import type { CloudName } from "../../../../../constructs/spec/defaults.js";
-import { type Bundle, partsOf, resourcesToMigrate } from "../../../../../provider/composite/handover/bundle.js";
+import { type Bundle, partsOf, resourcesToHandOver } from "../../../../../provider/composite/handover/bundle.js";
 import { fromConstructs } from "../../../../../provider/composite/handover/from-constructs.js";
 import { fromManaged } from "../../../../../provider/composite/handover/from-managed.js";
 import { inventoryFor } from "../../../../../provider/composite/handover/managed-inventory.js";
@@ -58,9 +58,9 @@ describe.each(managedClouds as readonly CloudName[])("a cluster on %s", (cloud) 
   const old = applied(programOf(cloud));
   const bundle = bundleOf(old);
 
-  it("is migrated completely: every object with its private data, its version and its dependencies", () => {
+  it("is handed over completely: every object with its private data, its version and its dependencies", () => {
     expect(Object.keys(bundle.objects).sort()).toEqual(
-      resourcesToMigrate(partsOf(bundle))
+      resourcesToHandOver(partsOf(bundle))
         .map(({ name }) => name)
         .sort(),
     );
@@ -70,7 +70,7 @@ describe.each(managedClouds as readonly CloudName[])("a cluster on %s", (cloud) 
     expect(Object.keys(bundle.groups).sort()).toEqual(["batch", "web"]);
   });
 
-  it("is migrated from the stack of a release without state tags", () => {
+  it("is handed over from the stack of a release without state tags", () => {
     const stack = withoutStateTags(old.stack) as HandedOver["stack"];
     expect(Object.keys(bundleOf({ ...old, stack }).objects)).toEqual(Object.keys(bundle.objects));
   });
@@ -104,7 +104,7 @@ describe.each(managedClouds as readonly CloudName[])("a cluster on %s", (cloud) 
   });
 });
 
-describe("what blocks a migration", () => {
+describe("what blocks a handover", () => {
   const program = programOf("local");
   const good = applied(program);
   const [first] = good.state.resources;

@@ -80,7 +80,7 @@ async function create() {
 
 const remove = (prior: ObjectValue | null) => honestMove.delete({ prior: prior ?? {}, private: { how: "leave" } }, testContext());
 
-it("prepares, migrates and ends as planned, and its delete withdraws the request", async () => {
+it("prepares, moves and ends as planned, and its delete withdraws the request", async () => {
   const { state, planned, said } = await create();
   expect([said, state, states]).toEqual(["", planned, ["preparing", "moving"]]);
   expect(requests().map((text) => JSON.parse(text ?? ""))).toMatchObject(
@@ -101,7 +101,7 @@ it.each([
   expect([state, ...requests(), await holder()]).toEqual([null, undefined, undefined, null]);
 });
 
-it("refuses its delete while the migration is unfinished, and the next create continues without the checks", async () => {
+it("refuses its delete while the move is unfinished, and the next create continues without the checks", async () => {
   agents.step = "wait";
   const { state, said } = await create();
   expect(said).toMatch(/^move-unfinished: .*the learner is slow/);

@@ -6,7 +6,7 @@ const now = 1_000_000_000;
 const done = { state: "updated", finished_at: new Date(0), checks: 5 } as const;
 const closed = { window: { open: false, opens: now + 1 } };
 
-/** Three clusters in shard a, one for each wave, and one in shard b. */
+/** Three clusters in runner group a, one for each wave, and one in runner group b. */
 function stepOf(...members: readonly (Partial<Member> & Partial<typeof closed>)[]) {
   const clusters = [0, 1, 2, 3].map((position) => {
     const { window, ...given } = members[position] ?? {};

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { migrationSteps } from "../../../../../../provider/cluster/hosted/move/places.js";
+import { moveSteps } from "../../../../../../provider/cluster/hosted/move/places.js";
 
 it.each([
   ["abc", "XYZ", false, "XaYbZc"],
@@ -8,6 +8,6 @@ it.each([
   ["abcde", "XYZ", false, "XabcYdZe"],
   ["abc", "XYZ", true, "XYZ"],
 ])("lists the members from %s to %s (hold: %s) in the order %s", (from, to, hold, order) => {
-  const named = migrationSteps([...from], [...to], hold).flatMap((step) => /^(\w):/.exec(step)?.[1] ?? []);
+  const named = moveSteps([...from], [...to], hold).flatMap((step) => /^(\w):/.exec(step)?.[1] ?? []);
   expect(named.join("")).toBe(order);
 });

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { migrationBlocker } from "../../../../../../provider/cluster/hosted/move/preflight.js";
+import { moveBlocker } from "../../../../../../provider/cluster/hosted/move/preflight.js";
 import { type FactsChange, healthy } from "../../../../../support/fixtures/facts.js";
 
 const heldBy = (holder: string): FactsChange => ({ lease: { holder, drained: false, ageSec: 1 } });
 const rotation = (state: string, waits: string | null = null): FactsChange => ({
   nodes: { b: { trust: { number: 1, state, waits, document: true } } },
 });
-const blocker = (change: FactsChange, hasNode = true) => migrationBlocker({ facts: healthy(change), version: "1.36.3", hasNode });
+const blocker = (change: FactsChange, hasNode = true) => moveBlocker({ facts: healthy(change), version: "1.36.3", hasNode });
 
 it.each<[FactsChange, string]>([
   [{ etcd: { a: null, b: null, c: null } }, "no member of the control plane has reported"],

@@ -1,10 +1,10 @@
-// honest_cluster migrates its control plane, and deletes the old one, in one apply.
+// honest_cluster moves its control plane, and deletes the old one, in one apply.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Access } from "../../provider/clients/kube/access.js";
 import { type HclProject, hclProject } from "../support/clusters/hcl-project.js";
 import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster, secondManagementCluster, weighWorkers } from "../support/hosted/management.js";
-import { underLoad } from "../support/hosted/migration.js";
+import { underLoad } from "../support/hosted/move.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 
 const name = "e2e-move-hcl";
@@ -57,7 +57,7 @@ async function applied(): Promise<string> {
 const namespacesOf = ({ cluster }: Management): Promise<string> => cluster.kubectl("get", "namespaces", "-o", "name");
 const nodes = async (): Promise<string> => (await project.nodes()).map(({ metadata }) => metadata.name).join(" ");
 
-it("migrates to a shard by the steps of its plan, and move may stay in the configuration", async () => {
+it("moves to a shard by the steps of its plan, and move may stay in the configuration", async () => {
   want({ mode: "hosted", hosted: { shard: shard.input }, move: { from: "dedicated" } });
   const output = await applied();
   expect(output).toContain(`${name}-move-hcl-a: joins etcd as a learner`);
@@ -65,14 +65,14 @@ it("migrates to a shard by the steps of its plan, and move may stay in the confi
   expect(await nodes()).not.toContain("-cp-a");
 }, 1_200_000);
 
-it("migrates to a shard of another management cluster, and frees its slot", async () => {
+it("moves to a shard of another management cluster, and frees its slot", async () => {
   want({ mode: "hosted", hosted: { shard: secondShard.input }, move: { from: "hosted", shard: shard.input } });
   expect(await applied()).toContain(`${name}-move-far-a: joins etcd as a learner`);
   expect(await namespacesOf(second)).toContain(name);
   expect(await namespacesOf(management)).not.toContain(name);
 }, 1_200_000);
 
-it("migrates back, and frees its slot", async () => {
+it("moves back, and frees its slot", async () => {
   want({ mode: "dedicated", hosted: { shard: secondShard.input }, move: { from: "hosted" } });
   await applied();
   expect(await nodes()).toContain(`${name}-cp-a`);

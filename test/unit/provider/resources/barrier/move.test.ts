@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { migrationRefusals, seenMigration } from "../../../../../provider/resources/barrier/migration.js";
+import { moveRefusals, seenMove } from "../../../../../provider/resources/barrier/move.js";
 import type { ObjectValue } from "../../../../../provider/terraform/framework/value.js";
 import { partial } from "../../../../support/fixtures/values.js";
 
@@ -17,7 +17,7 @@ const barrier = (place: string, more: ObjectValue = {}): ObjectValue => ({
   ...more,
 });
 const codes = (holder: string | undefined, proposed: ObjectValue) =>
-  migrationRefusals(partial(barrier("machines")), partial(proposed), seenMigration(holder)).map(({ code }) => code);
+  moveRefusals(partial(barrier("machines")), partial(proposed), seenMove(holder)).map(({ code }) => code);
 
 it.each<[string | undefined, readonly string[]]>([
   [undefined, Object.keys(places)],
@@ -29,7 +29,7 @@ it.each<[string | undefined, readonly string[]]>([
   expect(Object.keys(places).filter((place) => codes(holder, barrier(place)).length === 0)).toEqual(allowed);
 });
 
-it("lets a restore end a migration, but combines no migration with a restore or an upgrade", () => {
+it("lets a restore end a move, but combines no move with a restore or an upgrade", () => {
   expect(codes("migrating/shard/east", barrier("machines", { restore_number: 1 }))).toEqual([]);
   for (const more of [{ restore_number: 1 }, { version: "1.37.2" }])
     expect(codes(undefined, barrier("machines to east", more))).toEqual(["move-combined"]);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Inventory } from "../../../../provider/composite/instance.js";
-import { bothPhasesSteps, evaluatePhases, firstPhase } from "../../../../provider/composite/migration.js";
+import { bothPhasesSteps, evaluatePhases, firstPhase } from "../../../../provider/composite/move.js";
 import { specOf } from "../../../support/fixtures/blueprint.js";
 import { hostedInput } from "../../../support/hosted/specs.js";
 
@@ -11,8 +11,8 @@ const hosted = (from: string | null) => ({ barrier: { control_plane: { shard: "o
 it("ends without the machines and without honest_move", () => {
   const old = ({ name }: { name: string }) => name === "move" || name.startsWith("cp/");
   expect(phases.resources.filter(old)).toEqual([]);
-  expect(phases.migrating?.resources.filter(old).map(({ name }) => name)).toEqual(expect.arrayContaining(["move", "cp/a/machine"]));
-  expect(phases.migrating && bothPhasesSteps(phases.migrating).at(-1)).toMatch(/-cp-a: deleted with its etcd disk$/);
+  expect(phases.bothPlaces?.resources.filter(old).map(({ name }) => name)).toEqual(expect.arrayContaining(["move", "cp/a/machine"]));
+  expect(phases.bothPlaces && bothPhasesSteps(phases.bothPlaces).at(-1)).toMatch(/-cp-a: deleted with its etcd disk$/);
 });
 
 it.each<[string, Readonly<Record<string, object>>, boolean]>([
@@ -22,7 +22,7 @@ it.each<[string, Readonly<Record<string, object>>, boolean]>([
   ["a migration that is over stays over", hosted(null), false],
   ["an unfinished migration to machines is reversed", { ...hosted(null), ...machine }, true],
   ["so is one that honest_move has recorded", { ...hosted("dedicated"), move: { state: "moving", to: { shard: null } } }, true],
-])("%s", (_, objects, migrates) => {
+])("%s", (_, objects, moves) => {
   const inventory = Object.fromEntries(Object.entries(objects).map(([name, attributes]) => [name, { current: { attributes } }]));
-  expect(firstPhase(phases, inventory as unknown as Inventory) !== null).toBe(migrates);
+  expect(firstPhase(phases, inventory as unknown as Inventory) !== null).toBe(moves);
 });

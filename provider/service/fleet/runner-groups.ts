@@ -1,11 +1,11 @@
-// What the operator can do with a shard.
+// What the operator can do with a runner group.
 import { sql } from "kysely";
 import semver from "semver";
 import { invalid, Refusal } from "../core/errors.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";
 
-async function findShard(db: Database, name: string) {
+async function findRunnerGroup(db: Database, name: string) {
   const all = await db.selectFrom("shards").selectAll().orderBy("name").execute();
   const found = all.find((shard) => shard.name === name);
   if (found) return found;
@@ -15,22 +15,22 @@ async function findShard(db: Database, name: string) {
   );
 }
 
-/** Gives the shard to the runners of this release of honest-paas. Those of any other stop working. */
+/** Gives the runner group to the runners of this release of honest-paas. Those of any other stop working. */
 export const acceptRelease = (db: Database, actor: string, shard: string, given: string): Promise<void> =>
   db.transaction().execute(async (tx) => {
     const release = semver.valid(given);
     if (!release) throw invalid("release", `got ${JSON.stringify(given.slice(0, 40))}. Allowed: a version of honest-paas, such as 0.2.0.`);
-    await findShard(tx, shard);
+    await findRunnerGroup(tx, shard);
     await tx.updateTable("shards").set({ release, candidate: null }).where("name", "=", shard).execute();
     await audit(tx, { projectId: null, actor, operation: "AcceptRelease", target: `${shard}/${release}` });
   });
 
-/** Moves up to `count` idle clusters, as far as the other shard has room. Returns how many moved. Nothing changes in the clusters. */
+/** Moves up to `count` idle clusters, as far as the other runner group has room. Returns how many moved. Nothing changes in the clusters. */
 export const moveClusters = (db: Database, actor: string, from: string, to: string, count: number): Promise<number> =>
   db.transaction().execute(async (tx) => {
     await sql`select pg_advisory_xact_lock(hashtext('honest-paas/placement'))`.execute(tx);
-    const source = await findShard(tx, from);
-    const target = await findShard(tx, to);
+    const source = await findRunnerGroup(tx, from);
+    const target = await findRunnerGroup(tx, to);
     if (from === to) throw new Refusal("conflict", `The clusters are already in shard ${to}.`);
     if (source.release !== target.release) {
       const [a, b] = [source, target].map(({ name, release }) => `${name} ${release ? `has release ${release}` : "never had a runner"}`);

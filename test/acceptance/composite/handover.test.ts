@@ -137,7 +137,7 @@ async function bothWays(engine: Parameters<typeof start>[0] = {}): Promise<void>
   expect(machines()).toEqual([]);
 }
 
-describe("a cluster is migrated", () => {
+describe("a cluster is handed over", () => {
   it("from constructs to honest_cluster and back, with nothing replaced", () => bothWays(), 240_000);
 
   it("the same on OpenTofu", async (context) => {

@@ -1,4 +1,4 @@
-// What the tests of migrations share: the two configurations of each, and the load under which they run.
+// What the tests of moves share: the two configurations of each, and the load under which they run.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
@@ -106,10 +106,10 @@ async function awaitControllers(access: Access): Promise<void> {
   await eventually("the controllers run", 120, () => account().then((found) => (found.ok ? found.value : undefined))).finally(client.close);
 }
 
-/** Both applies of a migration, with an empty plan after each. */
-export async function migrate(cluster: WorkloadCluster, from: Home, to: Home): Promise<void> {
+/** Both applies of a move, with an empty plan after each. */
+export async function runMove(cluster: WorkloadCluster, from: Home, to: Home): Promise<void> {
   await cluster.change(movingProps(from, to));
-  // On two cores, Terraform beside a starting controller manager stalls the API server, which would count as the migration's gap.
+  // On two cores, Terraform beside a starting controller manager stalls the API server, which would count as the move's gap.
   await awaitControllers(accessOf(cluster));
   await cluster.expectEmptyPlan();
   await cluster.change(settledProps(to));

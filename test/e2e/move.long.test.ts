@@ -1,10 +1,10 @@
 // A control plane of three goes from its machines to a shard, to another shard and back, under a writer and a watcher.
-// migration-managed.long.test.ts does the same with one member. HONEST_KEEP names a folder that keeps the shards and cluster for the next run.
+// move-managed.long.test.ts does the same with one member. HONEST_KEEP names a folder that keeps the shards and cluster for the next run.
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Management, managementCluster, weighWorkers } from "../support/hosted/management.js";
-import { accessOf, expectMembers, type Home, migrate, underLoad } from "../support/hosted/migration.js";
+import { accessOf, expectMembers, type Home, runMove, underLoad } from "../support/hosted/move.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
@@ -47,8 +47,8 @@ describe("with three members", () => {
     ["move-east", "move-west"],
     ["move-west", "cp"],
   ])
-    it(`migrates from ${from} to ${to} without a gap above ${longestGapMs} ms`, async () => {
-      const written = await underLoad(accessOf(cluster), () => migrate(cluster, home(from), home(to)), 1_000);
+    it(`moves from ${from} to ${to} without a gap above ${longestGapMs} ms`, async () => {
+      const written = await underLoad(accessOf(cluster), () => runMove(cluster, home(from), home(to)), 1_000);
       await expectMembers(
         cluster,
         [..."abc".slice(0, replicas)].map((letter) => `${cluster.name}-${to}-${letter}`),

@@ -1,5 +1,5 @@
-// Terraform, the agents and the learner are killed during a migration. It finishes without them, and is then reversed from where it stands.
-// HONEST_KEEP: as in migration.long.test.ts.
+// Terraform, the agents and the learner are killed during a move. It finishes without them, and is then reversed from where it stands.
+// HONEST_KEEP: as in move.long.test.ts.
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -7,7 +7,7 @@ import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
 import { run } from "../support/clusters/demo-project.js";
 import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
-import { accessOf, expectMembers, migrate, movingProps, underLoad } from "../support/hosted/migration.js";
+import { accessOf, expectMembers, runMove, movingProps, underLoad } from "../support/hosted/move.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 
@@ -81,7 +81,7 @@ it("refuses the configuration from before, which would delete the only member", 
 });
 
 it("is reversed: the machine that left joins again", async () => {
-  await underLoad(accessOf(cluster), () => migrate(cluster, shard, null));
+  await underLoad(accessOf(cluster), () => runMove(cluster, shard, null));
   await expectMembers(cluster, [`${name}-cp-a`]);
   expect(await inNamespace("get", "pods", "-o", "name")).toBe("");
 }, 1_200_000);

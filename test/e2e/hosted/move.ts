@@ -1,11 +1,11 @@
-// The shared tenant starts with a control plane machine, so the scenarios after this one test a cluster that has migrated.
-// Gaps are judged only in migration.long.test.ts, which has the computer to itself.
+// The shared tenant starts with a control plane machine, so the scenarios after this one test a cluster that has moved.
+// Gaps are judged only in move.long.test.ts, which has the computer to itself.
 import { expect, it } from "vitest";
-import { accessOf, expectMembers, movingProps, settledProps, underLoad } from "../../support/hosted/migration.js";
+import { accessOf, expectMembers, movingProps, settledProps, underLoad } from "../../support/hosted/move.js";
 import { merged } from "../workloads/cluster.js";
 import type { HostedScenario } from "./scenario.js";
 
-export const migration: HostedScenario = {
+export const move: HostedScenario = {
   props: { controlPlane: { mode: null, hosted: null } },
   tests(hosting) {
     const { tenant } = hosting;
@@ -17,7 +17,7 @@ export const migration: HostedScenario = {
       expect(plan.stderr).toContain("Code: move-required");
     });
 
-    it("migrates from a machine to a pod by the steps of its plan, loses no write and restarts no pod", async () => {
+    it("moves from a machine to a pod by the steps of its plan, loses no write and restarts no pod", async () => {
       await underLoad(accessOf(tenant), async () => {
         const applied = await tenant.change(movingProps(null, hosting.shard));
         expect(applied).toContain(`"${name}-${name}-a: joins etcd as a learner`);
