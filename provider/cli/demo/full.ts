@@ -6,7 +6,8 @@ import { componentImages } from "../../../constructs/spec/component-images.js";
 import { sendDirectly } from "../../base/net/request.js";
 import type { KubeClient } from "../../clients/kube/client.js";
 import { specAs, statusAs } from "../../clients/kube/kinds.js";
-import { type KubeObject, keyOf } from "../../clients/kube/object.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
+import { keyOf } from "../../clients/kube/object.js";
 import { describeFailure } from "../../clients/kube/outcome.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
 import { runProgram } from "../../clients/mirror/program.js";
@@ -32,14 +33,14 @@ require("node:http").createServer((request, response) => {
 }).listen(8080);
 `;
 
-const claim: KubeObject = {
+const claim: Manifest = {
   apiVersion: "v1",
   kind: "PersistentVolumeClaim",
   metadata,
   spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } },
 };
 
-const deployment: KubeObject = {
+const deployment: Manifest = {
   apiVersion: "apps/v1",
   kind: "Deployment",
   metadata,
@@ -68,7 +69,7 @@ const deployment: KubeObject = {
   },
 };
 
-const service: KubeObject = {
+const service: Manifest = {
   apiVersion: "v1",
   kind: "Service",
   metadata,

@@ -1,9 +1,11 @@
 // The demo's test workload: two replicas behind a Service. One pod calls the Service by its DNS name until the pod on the
 // other node responds.
+
 import { type Clock, systemClock } from "../../base/clock.js";
 import { UserError } from "../../base/user-error.js";
 import type { KubeClient } from "../../clients/kube/client.js";
 import { hasCondition, specAs } from "../../clients/kube/kinds.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { describeFailure, type Outcome } from "../../clients/kube/outcome.js";
 import { nodeProblems, poll } from "./cluster.js";
@@ -13,7 +15,7 @@ const name = "honest-demo";
 const namespace = "default";
 const labels = { app: name };
 
-export function manifests(image: string): readonly KubeObject[] {
+export function manifests(image: string): readonly Manifest[] {
   return [
     {
       apiVersion: "apps/v1",

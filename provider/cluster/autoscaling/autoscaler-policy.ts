@@ -1,15 +1,17 @@
 // Limits what the autoscaling pod does with the Secrets and Nodes for which RBAC has no finer rule. Without it, the right to create a
 // bootstrap token would be the right to join as any node.
+
 import { autoscalerName } from "../../clients/kube/autoscaler.js";
 import { bootstrapGroup } from "../../clients/kube/bootstrap-tokens.js";
-import { type KubeObject, prefix, systemNamespace } from "../../clients/kube/object.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
+import { prefix, systemNamespace } from "../../clients/kube/object.js";
 import { managedLabels } from "../components/parts.js";
 import { elasticNodePattern } from "../lifecycle/facts/elastic-nodes.js";
 
 const apiVersion = "admissionregistration.k8s.io/v1";
 const quoted = (text: string): string => JSON.stringify(text);
 
-export function admissionPolicy(): readonly KubeObject[] {
+export function admissionPolicy(): readonly Manifest[] {
   const metadata = { name: autoscalerName, labels: managedLabels };
   const isElastic = (name: string): string => `${name}.matches(${quoted(elasticNodePattern)})`;
   const isToken = [

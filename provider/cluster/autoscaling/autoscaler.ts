@@ -1,5 +1,6 @@
 // The autoscaling pod: the manager with its feature "autoscaling", and the upstream Cluster Autoscaler as a second container. It is a
 // Deployment of its own, so that load balancers and volumes do not depend on the autoscaler's image and do not get its permissions.
+
 import { autoscalerImage } from "../../../constructs/spec/autoscaler-versions.js";
 import {
   autoscalerContainer,
@@ -9,16 +10,10 @@ import {
   autoscalerTlsFolder,
 } from "../../clients/kube/autoscaler.js";
 import { addressesKey } from "../../clients/kube/bootstrap-tokens.js";
+import type { Manifest, PolicyRule } from "../../clients/kube/manifest-types.js";
 import { markerKey } from "../../clients/kube/marker.js";
-import { type KubeObject, systemNamespace } from "../../clients/kube/object.js";
-import {
-  apiEnvironment,
-  type ManagerDeployment,
-  type ManagerFeature,
-  managerObjects,
-  type PolicyRule,
-  unprivileged,
-} from "../components/manager.js";
+import { systemNamespace } from "../../clients/kube/object.js";
+import { apiEnvironment, type ManagerDeployment, type ManagerFeature, managerObjects, unprivileged } from "../components/manager.js";
 import { managedLabels, rbac, rbacGroup } from "../components/parts.js";
 import { poolLabel } from "../lifecycle/facts/node-status.js";
 import { admissionPolicy } from "./autoscaler-policy.js";
@@ -118,7 +113,7 @@ function feature(
   return { name: "autoscaling", settings: {}, clusterRules, namespaceRules, sidecars: [container], volumes, mounts: [tls] };
 }
 
-export function autoscalerObjects(settings: AutoscalerSettings, core: ManagerDeployment["core"], program: string): readonly KubeObject[] {
+export function autoscalerObjects(settings: AutoscalerSettings, core: ManagerDeployment["core"], program: string): readonly Manifest[] {
   const config = {
     address: `localhost:${autoscalerPort}`,
     cert: tlsFile("clientCert"),

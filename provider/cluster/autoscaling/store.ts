@@ -1,8 +1,10 @@
 // A pool in the cluster: one Secret with Terraform's document and the manager's ledger. Because they share a resourceVersion, the
 // manager cannot record a new machine once the provider has closed the pool, and two managers cannot both record one.
+
 import { gunzipSync } from "node:zlib";
 import type { CallOptions, KubeClient } from "../../clients/kube/client.js";
 import { dataOf } from "../../clients/kube/kinds.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
 import { type KubeObject, type ObjectKey, secret } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { gzip } from "../lifecycle/boot/encode.js";
@@ -11,7 +13,7 @@ import type { Ledger } from "./ledger.js";
 
 /** A namespace of their own, so that the manager needs no access to other Secrets. */
 export const poolNamespace = "honest-paas-pools";
-export const poolNamespaceObject: KubeObject = { apiVersion: "v1", kind: "Namespace", metadata: { name: poolNamespace } };
+export const poolNamespaceObject: Manifest = { apiVersion: "v1", kind: "Namespace", metadata: { name: poolNamespace } };
 export const poolSecretType = "honest-paas.dev/machine-pool";
 export const poolKey = (group: string): ObjectKey => secret(group, poolNamespace);
 

@@ -1,11 +1,12 @@
 // CoreDNS, in the version pinned for the cluster's minor version, at the tenth address of the Service CIDR.
-import { type KubeObject, systemNamespace } from "../../clients/kube/object.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
+import { systemNamespace } from "../../clients/kube/object.js";
 import { digest } from "./kube-proxy.js";
 import { type CoreInput, managedLabels } from "./parts.js";
 import { clusterRole, clusterRoleBinding } from "./rbac.js";
 import { serviceAddress } from "./service-address.js";
 
-export function coredns(input: CoreInput): readonly KubeObject[] {
+export function coredns(input: CoreInput): readonly Manifest[] {
   const name = "coredns";
   // "kube-dns" is what kubeadm and every other tool look for.
   const labels = { "k8s-app": "kube-dns" };

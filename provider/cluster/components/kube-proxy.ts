@@ -1,10 +1,12 @@
 // kube-proxy, nftables mode, of the control plane's version.
+
 import { createHash } from "node:crypto";
-import { type KubeObject, systemNamespace } from "../../clients/kube/object.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
+import { systemNamespace } from "../../clients/kube/object.js";
 import { type CoreInput, managedLabels, serviceAccountKubeconfig } from "./parts.js";
 import { clusterRoleBinding } from "./rbac.js";
 
-export function kubeProxy(input: CoreInput): readonly KubeObject[] {
+export function kubeProxy(input: CoreInput): readonly Manifest[] {
   const name = "kube-proxy";
   const labels = { "k8s-app": name };
   const data = {

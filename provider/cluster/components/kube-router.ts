@@ -1,5 +1,6 @@
 // kube-router: routed pod network (IP-in-IP between subnets, or everywhere) and network policies. kube-proxy handles Services.
-import { type KubeObject, systemNamespace } from "../../clients/kube/object.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
+import { systemNamespace } from "../../clients/kube/object.js";
 import { digest } from "./kube-proxy.js";
 import { setupScript } from "./kube-router-setup.js";
 import { type CoreInput, managedLabels, serviceAccountKubeconfig } from "./parts.js";
@@ -7,7 +8,7 @@ import { clusterRole, clusterRoleBinding } from "./rbac.js";
 
 const confFile = "/etc/cni/net.d/10-kuberouter.conflist";
 
-export function kubeRouter(input: CoreInput): readonly KubeObject[] {
+export function kubeRouter(input: CoreInput): readonly Manifest[] {
   const name = "kube-router";
   const labels = { "k8s-app": name };
   const data = {

@@ -1,10 +1,12 @@
 // The local cloud's load balancer controller and CSI driver, both clients of honest_local_api.
+
 import { componentImages } from "../../../constructs/spec/component-images.js";
-import { type KubeObject, prefix, systemNamespace } from "../../clients/kube/object.js";
+import type { Manifest, PolicyRule } from "../../clients/kube/manifest-types.js";
+import { prefix, systemNamespace } from "../../clients/kube/object.js";
 import { localDriver } from "../../clouds/local/api/protocol.js";
 import type { CloudIntegration } from "../../clouds/shared/integration.js";
 import { digest } from "./kube-proxy.js";
-import { apiEnvironment, type ManagerDeployment, type ManagerFeature, nodeCommand, type PolicyRule, unprivileged } from "./manager.js";
+import { apiEnvironment, type ManagerDeployment, type ManagerFeature, nodeCommand, unprivileged } from "./manager.js";
 import { managedLabels } from "./parts.js";
 
 const read = ["get", "list", "watch"];
@@ -85,7 +87,7 @@ export function localFeatures(integration: CloudIntegration | null, core: Manage
   return [...(integration.loadBalancers ? [loadBalancers(integration)] : []), ...(integration.volumes ? [volumes(integration, core)] : [])];
 }
 
-function nodePlugin(program: string): readonly KubeObject[] {
+function nodePlugin(program: string): readonly Manifest[] {
   const name = "honest-paas-csi-node";
   const labels = { "app.kubernetes.io/name": name };
   const metadata = { name, namespace: systemNamespace, labels: { ...managedLabels, ...labels } };
@@ -136,7 +138,7 @@ function nodePlugin(program: string): readonly KubeObject[] {
 }
 
 /** The driver's objects outside the manager. `program` is the text of csi-node.cjs. */
-export const localDriverObjects = (defaultClass: boolean, program: string): readonly KubeObject[] => [
+export const localDriverObjects = (defaultClass: boolean, program: string): readonly Manifest[] => [
   {
     apiVersion: `${storage}/v1`,
     kind: "CSIDriver",

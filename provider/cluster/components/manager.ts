@@ -1,16 +1,11 @@
 // The manager's Deployment. The project publishes no image: upstream's Node.js image runs one file from a ConfigMap.
+
 import { componentImages } from "../../../constructs/spec/component-images.js";
 import { type ManagerConfig, managerLabel } from "../../clients/kube/manager.js";
-import { type KubeObject, prefix, systemNamespace } from "../../clients/kube/object.js";
+import type { Container, EnvVar, Manifest, PodSpec, PolicyRule, Volume, VolumeMount } from "../../clients/kube/manifest-types.js";
+import { prefix, systemNamespace } from "../../clients/kube/object.js";
 import { digest } from "./kube-proxy.js";
 import { type CoreInput, managedLabels, rbac, rbacGroup } from "./parts.js";
-
-export interface PolicyRule {
-  readonly apiGroups: readonly string[];
-  readonly resources: readonly string[];
-  readonly verbs: readonly string[];
-  readonly resourceNames?: readonly string[];
-}
 
 /** One job of the manager, with all that it adds to the pod and its permissions. */
 export interface ManagerFeature {
@@ -22,10 +17,10 @@ export interface ManagerFeature {
   readonly clusterRules?: readonly PolicyRule[];
   /** Rules within kube-system. */
   readonly namespaceRules?: readonly PolicyRule[];
-  readonly sidecars?: readonly object[];
-  readonly volumes?: readonly object[];
+  readonly sidecars?: readonly Container[];
+  readonly volumes?: readonly Volume[];
   /** Volume mounts of the manager's own container. */
-  readonly mounts?: readonly object[];
+  readonly mounts?: readonly VolumeMount[];
 }
 
 export interface ManagerDeployment {
@@ -50,18 +45,18 @@ export const unprivileged = {
 } as const;
 
 /** For a sidecar that uses client-go. Like the manager it reaches the API through the endpoint, and so does not depend on kube-proxy. */
-export const apiEnvironment = ({ endpointName, endpointPort }: ManagerDeployment["core"]): readonly object[] => [
+export const apiEnvironment = ({ endpointName, endpointPort }: ManagerDeployment["core"]): readonly EnvVar[] => [
   { name: "KUBERNETES_SERVICE_HOST", value: endpointName },
   { name: "KUBERNETES_SERVICE_PORT", value: String(endpointPort) },
 ];
 
-function permissions({ name, features }: ManagerDeployment): readonly KubeObject[] {
+function permissions({ name, features }: ManagerDeployment): readonly Manifest[] {
   const leases = { apiGroups: ["coordination.k8s.io"], resources: ["leases"] };
   const own: readonly PolicyRule[] = [
     { ...leases, verbs: ["create"] },
     { ...leases, verbs: ["get", "update"], resourceNames: [name] },
   ];
-  const bound = (kind: "Role" | "ClusterRole", rules: readonly PolicyRule[]): readonly KubeObject[] => {
+  const bound = (kind: "Role" | "ClusterRole", rules: readonly PolicyRule[]): readonly Manifest[] => {
     const metadata = { name, ...(kind === "Role" ? { namespace: systemNamespace } : {}), labels: managedLabels };
     const subjects = [{ kind: "ServiceAccount", name, namespace: systemNamespace }];
     return [
@@ -78,7 +73,7 @@ function permissions({ name, features }: ManagerDeployment): readonly KubeObject
   ];
 }
 
-function podSpec({ name, features }: ManagerDeployment): object {
+function podSpec({ name, features }: ManagerDeployment): PodSpec {
   return {
     serviceAccountName: name,
     priorityClassName: "system-cluster-critical",
@@ -129,7 +124,7 @@ function podSpec({ name, features }: ManagerDeployment): object {
   };
 }
 
-export function managerObjects(manager: ManagerDeployment): readonly KubeObject[] {
+export function managerObjects(manager: ManagerDeployment): readonly Manifest[] {
   const { name, core, features } = manager;
   const config: ManagerConfig = {
     name,

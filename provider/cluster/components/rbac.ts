@@ -1,19 +1,15 @@
 // RBAC for admins, nodes and agents. kubeadm's cluster-wide phases never run, so their bindings are here, except for its group-wide CSR
 // approval: an agent approves each client certificate, and only for the node name of its bootstrap token.
+
 import { addressesKey, bootstrapGroup } from "../../clients/kube/bootstrap-tokens.js";
-import { type KubeObject, systemNamespace } from "../../clients/kube/object.js";
+import type { Manifest, ManifestOf, PolicyRule } from "../../clients/kube/manifest-types.js";
+import { systemNamespace } from "../../clients/kube/object.js";
 import { managedLabels, rbac, rbacGroup } from "./parts.js";
 import { policyConfigMap } from "./policy.js";
 import { trustConfigMap } from "./rotation.js";
 
 export const agentGroup = "honest-paas:agents";
 
-interface Rule {
-  readonly apiGroups: readonly string[];
-  readonly resources: readonly string[];
-  readonly verbs: readonly string[];
-  readonly resourceNames?: readonly string[];
-}
 export type Subject =
   | { readonly kind: "Group" | "User"; readonly name: string }
   | { readonly kind: "ServiceAccount"; readonly name: string };
@@ -24,26 +20,26 @@ const subjectOf = (s: Subject) =>
     ? { kind: s.kind, name: s.name, apiGroup: rbacGroup }
     : { kind: s.kind, name: s.name, namespace: systemNamespace };
 
-export const clusterRole = (name: string, rules: readonly Rule[]): KubeObject => ({
+export const clusterRole = (name: string, rules: readonly PolicyRule[]): Manifest => ({
   apiVersion: rbac,
   kind: "ClusterRole",
   metadata: meta(name),
   rules,
 });
-export const clusterRoleBinding = (name: string, role: string, ...subjects: readonly Subject[]): KubeObject => ({
+export const clusterRoleBinding = (name: string, role: string, ...subjects: readonly Subject[]): ManifestOf<"ClusterRoleBinding"> => ({
   apiVersion: rbac,
   kind: "ClusterRoleBinding",
   metadata: meta(name),
   roleRef: { apiGroup: rbacGroup, kind: "ClusterRole", name: role },
   subjects: subjects.map(subjectOf),
 });
-const role = (name: string, rules: readonly Rule[]): KubeObject => ({
+const role = (name: string, rules: readonly PolicyRule[]): Manifest => ({
   apiVersion: rbac,
   kind: "Role",
   metadata: meta(name, systemNamespace),
   rules,
 });
-const roleBinding = (name: string, roleName: string, subject: Subject): KubeObject => ({
+const roleBinding = (name: string, roleName: string, subject: Subject): Manifest => ({
   apiVersion: rbac,
   kind: "RoleBinding",
   metadata: meta(name, systemNamespace),
@@ -54,7 +50,7 @@ const roleBinding = (name: string, roleName: string, subject: Subject): KubeObje
 /** Signers that agents may approve for. The agent checks each request against the bootstrap tokens. */
 const signers = ["kubernetes.io/kube-apiserver-client-kubelet", "kubernetes.io/kubelet-serving"];
 
-export function rbacObjects(): readonly KubeObject[] {
+export function rbacObjects(): readonly Manifest[] {
   const agents: Subject = { kind: "Group", name: agentGroup };
   const nodes: Subject = { kind: "Group", name: "system:nodes" };
   return [
@@ -100,7 +96,7 @@ export function rbacObjects(): readonly KubeObject[] {
 }
 
 /** One cluster-admin binding for all groups. Without groups it is omitted, so that the apply set prunes it. */
-export const adminObjects = (groups: readonly string[]): readonly KubeObject[] =>
+export const adminObjects = (groups: readonly string[]): readonly Manifest[] =>
   groups.length === 0
     ? []
     : [clusterRoleBinding("honest-paas:admins", "cluster-admin", ...[...groups].sort().map((name) => ({ kind: "Group" as const, name })))];

@@ -1,13 +1,15 @@
 // Binds groups and users to ClusterRoles, in the whole cluster or in namespaces.
+
 import type { RoleBinding } from "../../../constructs/spec/rules/role-bindings.js";
 import type { KubeClient } from "../../clients/kube/client.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
 import type { KubeObject } from "../../clients/kube/object.js";
 import { isConflict, type Outcome, ok } from "../../clients/kube/outcome.js";
 import type { OperationOptions } from "../lifecycle/membership/operation.js";
 import { clusterRoleBinding } from "./rbac.js";
 
 /** One object for each role and namespace. A binding's role cannot change, so it is part of the name. */
-export function roleBindingObjects(bindings: readonly RoleBinding[]): readonly KubeObject[] {
+export function roleBindingObjects(bindings: readonly RoleBinding[]): readonly Manifest[] {
   const byKey = new Map<string, readonly RoleBinding[]>();
   for (const binding of bindings)
     for (const key of (binding.namespaces ?? [""]).map((namespace) => `${namespace}/${binding.cluster_role}`))

@@ -1,6 +1,8 @@
 // Admission policies that keep controllers from creating again what a teardown deletes. One holds only while the marker says torn down, so
 // an apply lifts it.
+
 import type { KubeClient } from "../../clients/kube/client.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
 import { markerKey } from "../../clients/kube/marker.js";
 import { type KubeObject, systemNamespace } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
@@ -16,7 +18,7 @@ export interface TeardownRule {
   readonly message: string;
 }
 
-export const teardownPolicy = ({ name, resources, allowed, message }: TeardownRule): readonly KubeObject[] => [
+export const teardownPolicy = ({ name, resources, allowed, message }: TeardownRule): readonly Manifest[] => [
   {
     apiVersion,
     kind: "ValidatingAdmissionPolicy",

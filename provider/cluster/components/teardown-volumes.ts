@@ -1,7 +1,9 @@
 // Implements onDestroy.volumes "delete": deletes all claims and the pods that use them, then waits for the storage driver to delete the
 // disks. The driver runs on the cluster's nodes, so any disk that outlives them is orphaned.
+
 import type { KubeClient } from "../../clients/kube/client.js";
 import { specAs, statusAs } from "../../clients/kube/kinds.js";
+import type { Manifest } from "../../clients/kube/manifest-types.js";
 import { describeKey, type KubeObject, keyOf, systemNamespace } from "../../clients/kube/object.js";
 import { type Outcome, ok } from "../../clients/kube/outcome.js";
 import { done, notYet, type PollResult, poll } from "../../clients/kube/poll.js";
@@ -25,7 +27,7 @@ const policy = teardownPolicy({
 });
 
 /** No storage class and a selector that matches nothing: it neither creates nor binds a volume. */
-const probe: KubeObject = {
+const probe: Manifest = {
   apiVersion: "v1",
   kind: "PersistentVolumeClaim",
   metadata: { name: policyName, namespace: systemNamespace },

@@ -11,7 +11,7 @@ const others = code.filter(({ path }) => !path.startsWith("test/unit/repository/
 it.each([
   ["any", /(?::|\bas|<|\|)\s*any\b(?!\w)/],
   // TypeScript does not check a spread object for unknown properties
-  ["spread of an object literal", /\.\.\.\{/],
+  ["spread of an object literal", /\.\.\.\(?\{/],
   ["declaration of several variables from an array literal", /\b(const|let) \[[^\]]*\] = \[(?!\.\.\.|.*\]\.\w+\()/],
   ["ts-ignore", /@ts-(ignore|nocheck)/],
   ["a switched-off lint rule without a reason", /biome-ignore [^:]+:\s*$/m],

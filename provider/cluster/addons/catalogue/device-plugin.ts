@@ -1,7 +1,8 @@
 // NVIDIA's device plugin, for the nodes of one GPU node group or for all GPU nodes. It reaches the driver through the node's default
 // container runtime, which the boot stage sets to NVIDIA's.
+
 import { gpuLabel, gpuResource, gpuRuntimeLabel } from "../../../../constructs/spec/gpu.js";
-import type { KubeObject } from "../../../clients/kube/object.js";
+import type { Manifest } from "../../../clients/kube/manifest-types.js";
 import { digest } from "../../components/kube-proxy.js";
 import { poolLabel } from "../../lifecycle/facts/node-status.js";
 import { devicePluginLabel, resourceAnnotation } from "../../lifecycle/membership/devices.js";
@@ -20,7 +21,7 @@ export const groupSelector = (nodeGroup: string): Readonly<Record<string, string
   [gpuRuntimeLabel]: "nvidia",
 });
 
-export function devicePlugin(input: AddonInput): readonly KubeObject[] {
+export function devicePlugin(input: AddonInput): readonly Manifest[] {
   const { addonName: name, namespace, images } = input;
   const given = devicePluginValues(input);
   const { nodeGroup, resourceName = gpuResource, timeSlicing = 1 } = given;

@@ -1,5 +1,5 @@
 // Rancher's local-path-provisioner: volumes that are directories on a node, and are lost with its machine.
-import type { KubeObject } from "../../../clients/kube/object.js";
+import type { Manifest } from "../../../clients/kube/manifest-types.js";
 import { digest } from "../../components/kube-proxy.js";
 import { rbac } from "../../components/parts.js";
 import { clusterRole } from "../../components/rbac.js";
@@ -41,7 +41,7 @@ const configuration = (path: string, image: string | undefined): Readonly<Record
   }),
 });
 
-export function localPath({ addonName, namespace, images, values }: AddonInput): readonly KubeObject[] {
+export function localPath({ addonName, namespace, images, values }: AddonInput): readonly Manifest[] {
   const given = readValues(addonName, shape, values);
   const { path = "/var/lib/local-path", reclaimPolicy = "Delete", storageClass = "local-path", defaultClass = false } = given;
   if (!/^\/[^/]/.test(path)) throw invalidValue(addonName, "path", 'is not valid. Allowed: an absolute path below "/"');

@@ -1,6 +1,8 @@
 // What the manifests of the built-in addons share.
+
 import type { IsText } from "../../../base/yaml/text-fields.js";
-import type { KubeObject, ObjectMeta } from "../../../clients/kube/object.js";
+import type { EnvVar, Manifest, PodSpec } from "../../../clients/kube/manifest-types.js";
+import type { ObjectMeta } from "../../../clients/kube/object.js";
 import { managedLabels, rbac, rbacGroup } from "../../components/parts.js";
 import type { ValuesOf } from "./values.js";
 
@@ -19,7 +21,7 @@ export const podShape = { image: "string", resources: "object", nodeSelector: "m
 /** A built-in addon converts its own values from text. Only the parts of Kubernetes objects are read as kubectl reads them. */
 export const isBuiltInText: IsText = ([key]) => !Object.entries(podShape).some(([name, kind]) => name === key && kind.startsWith("object"));
 
-export const placement = ({ nodeSelector, tolerations, affinity }: ValuesOf<typeof podShape>): Readonly<Record<string, unknown>> => ({
+export const placement = ({ nodeSelector, tolerations, affinity }: ValuesOf<typeof podShape>): Partial<PodSpec> => ({
   nodeSelector: { "kubernetes.io/os": "linux", ...nodeSelector },
   ...(tolerations ? { tolerations } : {}),
   ...(affinity ? { affinity } : {}),
@@ -34,7 +36,7 @@ export const meta = (name: string, namespace?: string, labels: Readonly<Record<s
 export const appLabel = (name: string): Readonly<Record<string, string>> => ({ "app.kubernetes.io/name": name });
 
 /** For pods that mount host paths, which a cluster-wide Pod Security default could forbid. kube-system is not the addon's to own. */
-export const privilegedNamespace = (name: string): readonly KubeObject[] =>
+export const privilegedNamespace = (name: string): readonly Manifest[] =>
   ["kube-system", "default"].includes(name)
     ? []
     : [{ apiVersion: "v1", kind: "Namespace", metadata: meta(name, undefined, { "pod-security.kubernetes.io/enforce": "privileged" }) }];
@@ -44,14 +46,14 @@ export interface Account {
   readonly namespace: string;
 }
 
-export const serviceAccount = ({ name, namespace }: Account): KubeObject => ({
+export const serviceAccount = ({ name, namespace }: Account): Manifest => ({
   apiVersion: "v1",
   kind: "ServiceAccount",
   metadata: meta(name, namespace),
 });
 
 /** Binds a ClusterRole, or with `namespace` a Role of that namespace. */
-export const binding = (name: string, role: string, account: Account, namespace?: string): KubeObject => ({
+export const binding = (name: string, role: string, account: Account, namespace?: string): Manifest => ({
   apiVersion: rbac,
   kind: namespace === undefined ? "ClusterRoleBinding" : "RoleBinding",
   metadata: meta(name, namespace),
@@ -69,7 +71,7 @@ export const unprivileged = {
   seccompProfile: { type: "RuntimeDefault" },
 } as const;
 
-export const fieldVariable = (name: string, fieldPath: string): unknown => ({ name, valueFrom: { fieldRef: { fieldPath } } });
+export const fieldVariable = (name: string, fieldPath: string): EnvVar => ({ name, valueFrom: { fieldRef: { fieldPath } } });
 
 /** The kubelet expands $(NAME) in a container's arguments and variables, and reduces $$ to $. */
 export const containerText = (text: string): string => text.replaceAll("$", () => "$$");

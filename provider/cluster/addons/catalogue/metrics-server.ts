@@ -1,5 +1,6 @@
 // metrics-server. It verifies each kubelet's serving certificate against the cluster's CA, which its service account mounts.
-import { type KubeObject, systemNamespace } from "../../../clients/kube/object.js";
+import type { Manifest } from "../../../clients/kube/manifest-types.js";
+import { systemNamespace } from "../../../clients/kube/object.js";
 import { clusterRole } from "../../components/rbac.js";
 import { type AddonInput, appLabel, binding, containerText, meta, placement, podShape, serviceAccount, unprivileged } from "./manifest.js";
 import { readValues } from "./values.js";
@@ -10,7 +11,7 @@ const shape = { ...podShape, replicas: "count", args: "strings" } as const;
 const port = 10250;
 const read = ["get", "list", "watch"];
 
-export function metricsServer({ addonName, namespace, images, values }: AddonInput): readonly KubeObject[] {
+export function metricsServer({ addonName, namespace, images, values }: AddonInput): readonly Manifest[] {
   const given = readValues(addonName, shape, values);
   const account = { name, namespace };
   const labels = appLabel(name);

@@ -22,7 +22,7 @@ export async function renderPodNetwork(
   ca: string | undefined,
   options: HelmOptions,
 ): Promise<readonly KubeObject[]> {
-  const objects = [...privilegedNamespace(namespace)];
+  const objects: KubeObject[] = [...privilegedNamespace(namespace)];
   for (const source of charts.map((chart) => ({ ...chart, ca }))) {
     const rendered = await renderChart(await pullChart(source, options), { name, namespace, values, kubeVersion }, options);
     objects.push(...rendered.objects);

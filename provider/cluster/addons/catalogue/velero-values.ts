@@ -6,9 +6,15 @@ import { type AddonInput, podShape } from "./manifest.js";
 import { invalidValue, readValues, type ValuesOf } from "./values.js";
 
 const s3 = {
-  ...({ endpoint: "string", bucket: "string", prefix: "string", region: "string", ca: "string" } as const),
-  ...({ accessKeyId: "string", secretAccessKey: "string", sessionToken: "string" } as const),
-};
+  endpoint: "string",
+  bucket: "string",
+  prefix: "string",
+  region: "string",
+  ca: "string",
+  accessKeyId: "string",
+  secretAccessKey: "string",
+  sessionToken: "string",
+} as const;
 const shape = {
   ...podShape,
   pluginImage: "string",

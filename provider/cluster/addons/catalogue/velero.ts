@@ -1,4 +1,5 @@
 // Velero with one S3 bucket. Volumes are backed up file by file, which works with every disk driver.
+import type { Manifest, PodSpec } from "../../../clients/kube/manifest-types.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { clusterRole } from "../../components/rbac.js";
 import {
@@ -20,7 +21,7 @@ const name = "velero";
 const credentials = "velero-s3";
 export const veleroLocation = "default";
 
-const secret = (secretName: string, namespace: string, texts: Readonly<Record<string, string>>): KubeObject => ({
+const secret = (secretName: string, namespace: string, texts: Readonly<Record<string, string>>): Manifest => ({
   apiVersion: "v1",
   kind: "Secret",
   metadata: meta(secretName, namespace),
@@ -36,9 +37,9 @@ function credentialsFile({ accessKeyId, secretAccessKey, sessionToken }: VeleroV
 }
 
 /** The CRDs are compiled into Velero's binary, so a hook installs them. They always match the image, and nothing else is downloaded. */
-function crdHook(namespace: string, image: string | undefined, pod: Readonly<Record<string, unknown>>): readonly KubeObject[] {
+function crdHook(namespace: string, image: string | undefined, pod: Partial<PodSpec>): readonly KubeObject[] {
   const account = { name: "velero-crds", namespace };
-  const job: KubeObject = {
+  const job: Manifest = {
     apiVersion: "batch/v1",
     kind: "Job",
     metadata: meta(account.name, namespace),
@@ -108,7 +109,7 @@ export function velero(input: AddonInput): readonly KubeObject[] {
   ];
   const scratch = { name: "scratch", mountPath: "/scratch" };
   const serverLabels = { ...appLabel(name), component: name, deploy: name };
-  const server = {
+  const server: PodSpec = {
     serviceAccountName: name,
     ...scheduling,
     initContainers: [
@@ -128,7 +129,7 @@ export function velero(input: AddonInput): readonly KubeObject[] {
     volumes: ["scratch", "plugins"].map((volume) => ({ name: volume, emptyDir: {} })),
   };
   const agentLabels = { ...appLabel("velero-node-agent"), name: "node-agent", role: "node-agent" };
-  const agent = {
+  const agent: PodSpec = {
     serviceAccountName: name,
     nodeSelector: { "kubernetes.io/os": "linux" },
     // A volume can be backed up only on a node that runs the agent.
@@ -149,18 +150,20 @@ export function velero(input: AddonInput): readonly KubeObject[] {
       { name: "host-pods", hostPath: { path: "/var/lib/kubelet/pods" } },
     ],
   };
-  const workload = (
-    kind: string,
-    workloadName: string,
-    labels: Readonly<Record<string, string>>,
-    spec: unknown,
-    more = {},
-  ): KubeObject => ({
-    apiVersion: "apps/v1",
-    kind,
-    metadata: meta(workloadName, namespace, labels),
-    spec: { ...more, selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
+  const workload = (labels: Readonly<Record<string, string>>, spec: PodSpec) => ({
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec },
   });
+  const workloads: readonly Manifest[] = [
+    {
+      apiVersion: "apps/v1",
+      kind: "Deployment",
+      metadata: meta(name, namespace, serverLabels),
+      // Two servers must not run at once.
+      spec: { replicas: 1, strategy: { type: "Recreate" }, ...workload(serverLabels, server) },
+    },
+    { apiVersion: "apps/v1", kind: "DaemonSet", metadata: meta("node-agent", namespace, agentLabels), spec: workload(agentLabels, agent) },
+  ];
   const schedule: KubeObject = {
     apiVersion: "velero.io/v1",
     kind: "Schedule",
@@ -176,9 +179,7 @@ export function velero(input: AddonInput): readonly KubeObject[] {
     secret("velero-repo-credentials", namespace, { "repository-password": given.passphrase }),
     ...(given.s3.accessKeyId ? [secret(credentials, namespace, { credentials: credentialsFile(given.s3) })] : []),
     location(namespace, given),
-    // Two servers must not run at once.
-    workload("Deployment", name, serverLabels, server, { replicas: 1, strategy: { type: "Recreate" } }),
-    workload("DaemonSet", "node-agent", agentLabels, agent),
+    ...workloads,
     ...(given.schedule === undefined ? [] : [schedule]),
   ];
 }

@@ -1,6 +1,7 @@
 // A CSI driver with the Kubernetes project's sidecars, and its StorageClass.
+
 import type { CloudImages } from "../../../../constructs/spec/cloud-images.js";
-import type { KubeObject } from "../../../clients/kube/object.js";
+import type { Manifest } from "../../../clients/kube/manifest-types.js";
 import { type CloudControllers, type Driver, socketFolder, socketPath } from "../../../clouds/shared/controllers.js";
 import {
   account,
@@ -20,7 +21,7 @@ const kubeletFolder = "/var/lib/kubelet";
 const socketMount = { name: "socket", mountPath: socketFolder };
 const address = `--csi-address=${socketPath}`;
 
-function controllerObjects(cloud: CloudControllers, images: CloudImages): readonly KubeObject[] {
+function controllerObjects(cloud: CloudControllers, images: CloudImages): readonly Manifest[] {
   const name = daemonSetNames.volumes;
   const { driver } = cloud;
   const sidecar = (role: string, image: string, ...args: readonly string[]) =>
@@ -52,7 +53,7 @@ function controllerObjects(cloud: CloudControllers, images: CloudImages): readon
   ];
 }
 
-function nodeObjects({ name: driverName, node }: Driver, images: CloudImages): readonly KubeObject[] {
+function nodeObjects({ name: driverName, node }: Driver, images: CloudImages): readonly Manifest[] {
   const name = daemonSetNames.mounts;
   const pluginFolder = `${kubeletFolder}/plugins/${driverName}`;
   const mounts = [
@@ -88,7 +89,7 @@ function nodeObjects({ name: driverName, node }: Driver, images: CloudImages): r
   ];
 }
 
-export function volumeObjects(cloud: CloudControllers, images: CloudImages, isDefault: boolean): readonly KubeObject[] {
+export function volumeObjects(cloud: CloudControllers, images: CloudImages, isDefault: boolean): readonly Manifest[] {
   const { driver } = cloud;
   return [
     {

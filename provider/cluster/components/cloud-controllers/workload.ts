@@ -1,6 +1,8 @@
 // The pieces that the cloud controller and the CSI driver share: containers, their DaemonSets and their permissions.
+
 import { createHash } from "node:crypto";
-import { type KubeObject, type ObjectMeta, prefix, systemNamespace } from "../../../clients/kube/object.js";
+import type { Container, EnvVar, Manifest, PodSpec, PolicyRule, Volume, VolumeMount } from "../../../clients/kube/manifest-types.js";
+import { type ObjectMeta, prefix, systemNamespace } from "../../../clients/kube/object.js";
 import { type CloudControllers, configFolder, type Program } from "../../../clouds/shared/controllers.js";
 import { managedLabels, rbac, rbacGroup } from "../parts.js";
 
@@ -17,15 +19,13 @@ const verbatim = (text: string): string => text.replaceAll("$", "$$$$");
 
 export const unprivileged = { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ["ALL"] } };
 
-type Fields = Readonly<Record<string, unknown>>;
-
 export function container(
   name: string,
   image: string,
   program: Partial<Program>,
-  volumeMounts: readonly Fields[],
-  moreEnv: readonly Fields[] = [],
-) {
+  volumeMounts: readonly VolumeMount[],
+  moreEnv: readonly EnvVar[] = [],
+): Container {
   const fromSecret = (key: string) => ({ secretKeyRef: { name: secretName, key } });
   const env = [
     ...Object.entries(program.env ?? {}).flatMap(([name, value]) => (value === null ? [] : [{ name, value: verbatim(value) }])),
@@ -45,7 +45,7 @@ export function container(
   };
 }
 
-export function daemonSet(name: string, pod: Fields, annotations: Readonly<Record<string, string>> = {}): KubeObject {
+export function daemonSet(name: string, pod: PodSpec, annotations: Readonly<Record<string, string>> = {}): Manifest {
   const selector = { "app.kubernetes.io/name": name };
   return {
     apiVersion: "apps/v1",
@@ -69,15 +69,15 @@ export const configMount = { name: "config", mountPath: configFolder, readOnly: 
 
 interface ControllerPod {
   readonly needsMetadata: boolean;
-  readonly containers: readonly Fields[];
-  readonly volumes?: readonly Fields[];
+  readonly containers: readonly Container[];
+  readonly volumes?: readonly Volume[];
 }
 
 /** One pod on each control plane node, of which one holds the Lease. Workers therefore never receive the credentials. */
-export function controllerSet(name: string, { files, secrets }: CloudControllers, pod: ControllerPod): KubeObject {
+export function controllerSet(name: string, { files, secrets }: CloudControllers, pod: ControllerPod): Manifest {
   const sources = [{ configMap: { name: configName } }, ...(Object.keys(secrets).length > 0 ? [{ secret: { name: secretName } }] : [])];
   const user = pod.needsMetadata ? { runAsUser: 0 } : { runAsUser: 65_532, runAsGroup: 65_532, runAsNonRoot: true };
-  const spec = {
+  const spec: PodSpec = {
     serviceAccountName: name,
     priorityClassName: "system-cluster-critical",
     nodeSelector: { [controlPlaneLabel]: "" },
@@ -91,15 +91,15 @@ export function controllerSet(name: string, { files, secrets }: CloudControllers
 }
 
 export const read = ["get", "list", "watch"];
-export const allow = (group: string, resources: readonly string[], verbs: readonly string[]): Fields => ({
+export const allow = (group: string, resources: readonly string[], verbs: readonly string[]): PolicyRule => ({
   apiGroups: [group],
   resources,
   verbs,
 });
 
 /** A service account with `rules` in the whole cluster, which can hold only the named Leases. */
-export function account(name: string, rules: readonly Fields[], leases: readonly string[] = []): readonly KubeObject[] {
-  const bound = (kind: string, metadata: ObjectMeta, granted: readonly Fields[]): readonly KubeObject[] => [
+export function account(name: string, rules: readonly PolicyRule[], leases: readonly string[] = []): readonly Manifest[] {
+  const bound = (kind: "Role" | "ClusterRole", metadata: ObjectMeta, granted: readonly PolicyRule[]): readonly Manifest[] => [
     { apiVersion: rbac, kind, metadata, rules: granted },
     {
       apiVersion: rbac,

@@ -1,5 +1,5 @@
 // The objects of a smoke test. Each tested node gets two pods: a probe in the pod network, and an inspector in the node's network.
-import type { KubeObject } from "../../../clients/kube/object.js";
+import type { Container, Manifest, PodSpec } from "../../../clients/kube/manifest-types.js";
 import { type ImageNames, imageNames } from "../../../clients/mirror/images.js";
 import { componentsOf, defaultVersion } from "../../../clients/mirror/versions.js";
 import type { Limits } from "./limits.js";
@@ -31,7 +31,7 @@ const seconds = (ms: number): number => Math.ceil(ms / 1000);
 const lifetime = ({ totalMs, cleanupMs }: Limits): number => seconds(totalMs + cleanupMs);
 const unprivileged = { runAsNonRoot: true, runAsUser: 65534, runAsGroup: 65534, seccompProfile: { type: "RuntimeDefault" } };
 
-const pod = ({ namespace, name, node, image, limits }: PodInput, spec: object, container: object): KubeObject => ({
+const pod = ({ namespace, name, node, image, limits }: PodInput, spec: Partial<PodSpec>, container: Partial<Container>): Manifest => ({
   apiVersion: "v1",
   kind: "Pod",
   metadata: { name, namespace, labels: { pod: name } },
@@ -61,7 +61,7 @@ const pod = ({ namespace, name, node, image, limits }: PodInput, spec: object, c
   },
 });
 
-export function probePod(input: PodInput): KubeObject {
+export function probePod(input: PodInput): Manifest {
   const port = probePort(input.node);
   return pod(
     input,
@@ -75,7 +75,7 @@ export function probePod(input: PodInput): KubeObject {
 }
 
 /** Listens on nothing. It has the node's own resolv.conf, since the one that the kubelet gives to pods is under test. */
-export const inspectorPod = (input: PodInput): KubeObject =>
+export const inspectorPod = (input: PodInput): Manifest =>
   pod(
     input,
     { hostNetwork: true, volumes: [{ name: "resolver", hostPath: { path: "/etc/resolv.conf" } }] },
@@ -86,14 +86,14 @@ export const inspectorPod = (input: PodInput): KubeObject =>
   );
 
 /** The default account of a new namespace appears only after a while, and pods are rejected until then. */
-export const serviceAccount = (namespace: string): KubeObject => ({
+export const serviceAccount = (namespace: string): Manifest => ({
   apiVersion: "v1",
   kind: "ServiceAccount",
   metadata: { name: accountName, namespace },
 });
 
 /** One backend, so that every probe takes a known path. */
-export const service = (namespace: string, backend: string, targetPort: number): KubeObject => ({
+export const service = (namespace: string, backend: string, targetPort: number): Manifest => ({
   apiVersion: "v1",
   kind: "Service",
   metadata: { name: serviceName, namespace },

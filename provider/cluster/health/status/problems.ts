@@ -153,9 +153,7 @@ function ofLease({ lease }: Found): readonly Problem[] {
   if (lease === null) return [];
   const move = moveOf(lease.holder);
   if (move?.finished)
-    return [
-      note(`The control plane has migrated to ${describeTarget(move)}. Remove control_plane.move and apply to delete the old one.`),
-    ];
+    return [note(`The control plane has migrated to ${describeTarget(move)}. Remove control_plane.move and apply to delete the old one.`)];
   if (move) return [note(`The control plane has been migrating to ${describeTarget(move)} for ${span(lease.age_sec * 1000)}.`)];
   const text = `Replacement or removal of ${lease.holder} has been in progress for ${span(lease.age_sec * 1000)}${lease.drained ? " (node drained)" : ""}`;
   return [lease.age_sec > longLeaseSec ? problem(`${text}. An apply was interrupted; apply again.`) : note(`${text}.`)];

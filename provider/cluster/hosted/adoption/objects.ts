@@ -1,7 +1,9 @@
 // The DaemonSet that stands in for the node agent on an adopted cluster's old nodes (cloud-init/honest_agent/adopted.py).
+
 import { componentImages } from "../../../../constructs/spec/component-images.js";
 import { memberHost, memberLetters } from "../../../../constructs/spec/hosted-names.js";
-import { type KubeObject, type ObjectKey, prefix, systemNamespace } from "../../../clients/kube/object.js";
+import type { Manifest } from "../../../clients/kube/manifest-types.js";
+import { type ObjectKey, prefix, systemNamespace } from "../../../clients/kube/object.js";
 import { konnectivityAgent } from "../../components/konnectivity/agent.js";
 import { managedLabels, rbac, rbacGroup } from "../../components/parts.js";
 
@@ -84,7 +86,7 @@ function podSpec({ uid, endpoint, namespace, konnectivityPort }: AdoptionInput) 
 }
 
 /** `code`: the agent's modules by file name. */
-export function adoptionObjects(input: AdoptionInput, code: Readonly<Record<string, string>>): readonly KubeObject[] {
+export function adoptionObjects(input: AdoptionInput, code: Readonly<Record<string, string>>): readonly Manifest[] {
   const metadata = { name, namespace: systemNamespace, labels: { ...managedLabels, ...labels } };
   return [
     {

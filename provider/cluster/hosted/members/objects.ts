@@ -1,4 +1,5 @@
 // The objects of a hosted control plane in its namespace. Pure.
+
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../../../../constructs/blueprint/machine-spec.js";
 import { zoneOf } from "../../../../constructs/blueprint/spread.js";
@@ -12,6 +13,7 @@ import {
   memberSelector,
   peerPort,
 } from "../../../../constructs/spec/hosted-names.js";
+import type { ClaimTemplate, Manifest, PolicyRule } from "../../../clients/kube/manifest-types.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { rbac, rbacGroup } from "../../components/parts.js";
 import { memberDocument } from "./document.js";
@@ -30,7 +32,7 @@ export interface Revision extends Sources {
 
 const digest = (value: unknown): string => createHash("sha256").update(canonicalJson(value)).digest("hex").slice(0, 12);
 const meta = ({ namespace }: Placement, name: string, labels = {}) => ({ name, namespace, labels: { ...memberSelector, ...labels } });
-const secretOf = (metadata: KubeObject["metadata"], key: string, content: object): KubeObject => ({
+const secretOf = (metadata: KubeObject["metadata"], key: string, content: object): Manifest => ({
   apiVersion: "v1",
   kind: "Secret",
   metadata,
@@ -55,7 +57,7 @@ export function revisionOf(input: PodInput, code: Code): Revision {
 }
 
 /** `letters`: the members that are wanted in etcd at this step. */
-export const settingsObject = (input: ControlPlaneInput, letters: readonly MemberLetter[]): KubeObject =>
+export const settingsObject = (input: ControlPlaneInput, letters: readonly MemberLetter[]): Manifest =>
   secretOf(meta(input, memberObjects.settings), "settings.json", {
     members: Object.fromEntries(
       letters.map((letter) => [memberName(input.cluster, input.shard, letter), memberHost(input.namespace, letter)]),
@@ -68,7 +70,7 @@ export const settingsObject = (input: ControlPlaneInput, letters: readonly Membe
   });
 
 /** The agent can change neither its code nor its settings, and nothing outside its namespace. */
-function roleRules(): readonly object[] {
+function roleRules(): readonly PolicyRule[] {
   const { settings, requests, reports, bootstrap } = memberObjects;
   const named = (resource: string, resourceNames: readonly string[], verbs: readonly string[]) => ({
     apiGroups: [""],
@@ -87,7 +89,7 @@ function roleRules(): readonly object[] {
 }
 
 /** The ConfigMaps are applied without data, so that an apply keeps what the agents wrote. */
-export function commonObjects(place: Placement): readonly KubeObject[] {
+export function commonObjects(place: Placement): readonly Manifest[] {
   const { common: name, requests, reports, bootstrap } = memberObjects;
   const metadata = meta(place, name);
   const component = (one: string) => meta(place, one, { "app.kubernetes.io/component": one, [hostedLabels.shard]: place.shard });
@@ -108,14 +110,14 @@ export function commonObjects(place: Placement): readonly KubeObject[] {
       // A cluster's admin can make its members unready, and must not be able to block the drain of a management node that way.
       spec: { maxUnavailable: 1, selector: { matchLabels: memberSelector }, unhealthyPodEvictionPolicy: "AlwaysAllow" },
     },
-    ...[requests, reports, bootstrap].map((one) => ({ apiVersion: "v1", kind: "ConfigMap", metadata: component(one) })),
+    ...[requests, reports, bootstrap].map((one): Manifest => ({ apiVersion: "v1", kind: "ConfigMap", metadata: component(one) })),
   ];
 }
 
 const selectorOf = (letter: MemberLetter) => ({ ...memberSelector, [hostedLabels.member]: letter });
 
 /** With a cluster IP, its name resolves before the pod exists, and its address outlives the pod and an outage of the management API. */
-export const serviceObject = (place: Placement, letter: MemberLetter): KubeObject => ({
+export const serviceObject = (place: Placement, letter: MemberLetter): Manifest => ({
   apiVersion: "v1",
   kind: "Service",
   metadata: meta(place, memberObject(letter)),
@@ -132,8 +134,13 @@ export const serviceObject = (place: Placement, letter: MemberLetter): KubeObjec
 });
 
 /** `claimTemplates`: those of the existing StatefulSet, in which they cannot be changed. */
-export function statefulSetObject(input: ControlPlaneInput, letter: MemberLetter, sources: Sources, claimTemplates?: unknown): KubeObject {
-  const claim = {
+export function statefulSetObject(
+  input: ControlPlaneInput,
+  letter: MemberLetter,
+  sources: Sources,
+  claimTemplates?: readonly ClaimTemplate[],
+): Manifest {
+  const claim: ClaimTemplate = {
     metadata: { name: "etcd" },
     spec: {
       accessModes: ["ReadWriteOnce"],

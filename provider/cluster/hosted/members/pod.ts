@@ -1,5 +1,6 @@
 // A member's pod. The agent, konnectivity and etcd are native sidecars: they start in that order, each when the one before permits it,
 // and stop in reverse after the API server has drained. Pure.
+
 import { createHash } from "node:crypto";
 import { componentImages } from "../../../../constructs/spec/component-images.js";
 import {
@@ -11,6 +12,7 @@ import {
   memberSizes,
   peerPort,
 } from "../../../../constructs/spec/hosted-names.js";
+import type { Container, PodSpec, PodTemplate, Probe } from "../../../clients/kube/manifest-types.js";
 import { etcdProxyEnvironment, konnectivityServer } from "../../components/konnectivity/server.js";
 import { apiServerFeatures } from "./document.js";
 import { type Component, commandOf } from "./flags.js";
@@ -37,10 +39,10 @@ const shares = {
   "kube-scheduler": [2, 2, 2],
 } as const;
 
-const get = (port: number, path: string, scheme = "HTTP") => ({ httpGet: { port, path, scheme }, timeoutSeconds: 5 });
+const get = (port: number, path: string, scheme = "HTTP"): Probe => ({ httpGet: { port, path, scheme }, timeoutSeconds: 5 });
 /** No deadline: a member that waits for its peers must not be restarted into a back-off. */
-const startup = (port: number, path: string) => ({ ...get(port, path), periodSeconds: 1, failureThreshold: 2 ** 31 - 1 });
-const liveness = (probe: object, initialDelaySeconds = 0) => ({
+const startup = (port: number, path: string): Probe => ({ ...get(port, path), periodSeconds: 1, failureThreshold: 2 ** 31 - 1 });
+const liveness = (probe: Probe, initialDelaySeconds = 0): Probe => ({
   ...probe,
   initialDelaySeconds,
   periodSeconds: 10,
@@ -51,13 +53,7 @@ const mount = (name: string, mountPath: string, readOnly = false) => ({ name, mo
 const variables = (values: Readonly<Record<string, string>>) => Object.entries(values).map(([name, value]) => ({ name, value }));
 const field = (name: string, fieldPath: string) => ({ name, valueFrom: { fieldRef: { fieldPath } } });
 
-interface Container {
-  readonly env?: readonly object[];
-  readonly volumeMounts?: readonly object[];
-  readonly [field: string]: unknown;
-}
-
-function container(name: keyof typeof shares, { size }: PodInput, own: Container): object {
+function container(name: keyof typeof shares, { size }: PodInput, own: Partial<Container>): Container {
   const { cpuMillis, memoryMib, memoryLimitMib } = memberSizes[size];
   const [cpu, memory, most] = shares[name];
   const limit = (memoryLimitMib * most) / 32;
@@ -82,7 +78,7 @@ function container(name: keyof typeof shares, { size }: PodInput, own: Container
   };
 }
 
-function sidecars(input: PodInput, letter: MemberLetter, revision: string): readonly object[] {
+function sidecars(input: PodInput, letter: MemberLetter, revision: string): readonly Container[] {
   const name = memberName(input.cluster, input.shard, letter);
   const host = memberHost(input.namespace, letter);
   const environment = {
@@ -132,9 +128,9 @@ function sidecars(input: PodInput, letter: MemberLetter, revision: string): read
   ].map((one) => ({ ...one, restartPolicy: "Always" }));
 }
 
-function components(input: PodInput): readonly object[] {
+function components(input: PodInput): readonly Container[] {
   // Without a startup probe, readiness is reported a second earlier. The delay of the liveness probe takes its place.
-  const component = (name: Component, port: number, own: Container = {}): object =>
+  const component = (name: Component, port: number, own: Partial<Container> = {}): Container =>
     container(name, input, {
       image: `registry.k8s.io/${name}:v${input.version}`,
       command: commandOf(name, input),
@@ -157,21 +153,21 @@ function components(input: PodInput): readonly object[] {
 const userIdOf = (uid: string): number => 1_000_000_000 + (createHash("sha256").update(uid).digest().readUInt32BE(0) % 1_000_000_000);
 
 /** Preferences only: a volume ties its member to a zone, and a hard rule could then leave it without a node. */
-function placement(zone: string | undefined): object {
+function placement(zone: string | undefined): Partial<PodSpec> {
   const labelSelector = { matchLabels: memberSelector };
   const zoneKey = "topology.kubernetes.io/zone";
-  const prefer = (term: object) => ({ preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, ...term }] });
-  const inZone = { preference: { matchExpressions: [{ key: zoneKey, operator: "In", values: [zone] }] } };
+  const prefer = <Term>(term: Term) => ({ preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, ...term }] });
+  const inZone = (name: string) => ({ preference: { matchExpressions: [{ key: zoneKey, operator: "In", values: [name] }] } });
   return {
     affinity: {
       podAntiAffinity: prefer({ podAffinityTerm: { labelSelector, topologyKey: "kubernetes.io/hostname" } }),
-      ...(zone === undefined ? {} : { nodeAffinity: prefer(inZone) }),
+      ...(zone === undefined ? {} : { nodeAffinity: prefer(inZone(zone)) }),
     },
     topologySpreadConstraints: [{ labelSelector, topologyKey: zoneKey, maxSkew: 1, whenUnsatisfiable: "ScheduleAnyway" }],
   };
 }
 
-export function podTemplate(input: PodInput, letter: MemberLetter, sources: Sources, zone?: string): object {
+export function podTemplate(input: PodInput, letter: MemberLetter, sources: Sources, zone?: string): PodTemplate {
   const user = userIdOf(input.pki.uid);
   const account = [
     { serviceAccountToken: { path: "token" } },

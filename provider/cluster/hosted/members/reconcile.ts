@@ -1,7 +1,7 @@
 // Brings a hosted control plane to its desired state. Every step starts from what the management cluster has, so an apply that was
 // interrupted continues where it stopped.
 import { type MemberLetter, memberName } from "../../../../constructs/spec/hosted-names.js";
-import { statusAs } from "../../../clients/kube/kinds.js";
+import { specAs, statusAs } from "../../../clients/kube/kinds.js";
 import { keyOf, secret } from "../../../clients/kube/object.js";
 import { isNotFound, type Outcome, ok, withContext } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
@@ -32,7 +32,7 @@ const applyMembers = (
   applyAll(
     operation,
     letters.map((letter) => {
-      const claims = record(existing.find((member) => member.letter === letter)?.statefulSet.spec).volumeClaimTemplates;
+      const claims = specAs("StatefulSet", existing.find((member) => member.letter === letter)?.statefulSet).volumeClaimTemplates;
       return statefulSetObject(operation.input, letter, operation.revision, claims);
     }),
   );

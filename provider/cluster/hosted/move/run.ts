@@ -104,16 +104,9 @@ async function send(move: Move, state: RequestState, serial: number, options: Op
   return sent;
 }
 
-async function hold(
-  move: Move,
-  finished: boolean,
-  over: string | undefined,
-  options: OperationOptions,
-): Promise<Outcome<string>> {
+async function hold(move: Move, finished: boolean, over: string | undefined, options: OperationOptions): Promise<Outcome<string>> {
   const holder = moveHolder({ shard: targetOf(move), finished });
-  const taken = await retry("taking the rollout lease", options, () =>
-    takeLease(move.client, holder, { signal: options.signal, over }),
-  );
+  const taken = await retry("taking the rollout lease", options, () => takeLease(move.client, holder, { signal: options.signal, over }));
   if (!taken.ok) return taken;
   return taken.value ? ok(holder) : timedOut("another run has taken the rollout lease");
 }
@@ -131,11 +124,7 @@ async function exchangeMembers(move: Move, serial: number, over: string | undefi
   return told.ok ? hold(move, true, held.value, options) : told;
 }
 
-async function progress(
-  { cluster, client, from, to }: Move,
-  serial: number,
-  signal: AbortSignal,
-): Promise<Outcome<PollResult<string>>> {
+async function progress({ cluster, client, from, to }: Move, serial: number, signal: AbortSignal): Promise<Outcome<PollResult<string>>> {
   const nodes = await client.list("v1", "Node", { signal, timeoutMs: 5_000 });
   if (!nodes.ok) return nodes;
   const target = await memberNodesOf(cluster, to, nodes.value, { signal });

@@ -1,7 +1,9 @@
 // A shard's settings, which honest_shard stores in the management cluster for every tenant's apply, the meter and the CLI.
+
 import { shardConfigMap, shardNamespace } from "../../../../constructs/spec/hosted-names.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
 import { dataOf } from "../../../clients/kube/kinds.js";
+import type { Manifest } from "../../../clients/kube/manifest-types.js";
 import type { KubeObject, ObjectKey } from "../../../clients/kube/object.js";
 import { failed, type Outcome, ok } from "../../../clients/kube/outcome.js";
 
@@ -39,7 +41,7 @@ export const settingsKey = (shard: string): ObjectKey => ({
   name: shardConfigMap,
 });
 
-export const settingsObject = (settings: ShardSettings): KubeObject => ({
+export const settingsObject = (settings: ShardSettings): Manifest => ({
   apiVersion: "v1",
   kind: "ConfigMap",
   metadata: { name: shardConfigMap, namespace: shardNamespace(settings.name), labels: { [settingsLabel]: "true" } },

@@ -1,13 +1,15 @@
 // The objects of a shard itself in the management cluster.
+
 import { hostedLabels, priorityClassOf, shardNamespace } from "../../../../constructs/spec/hosted-names.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
 import { specAs } from "../../../clients/kube/kinds.js";
+import type { Manifest } from "../../../clients/kube/manifest-types.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { type ShardSettings, settingsObject } from "./settings.js";
 
 /** In the order of their creation. The settings come last, because they open the shard. */
-export function shardObjects(settings: ShardSettings): readonly KubeObject[] {
+export function shardObjects(settings: ShardSettings): readonly Manifest[] {
   const labels = { [hostedLabels.shard]: settings.name };
   return [
     { apiVersion: "v1", kind: "Namespace", metadata: { name: shardNamespace(settings.name), labels } },

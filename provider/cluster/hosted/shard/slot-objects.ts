@@ -1,4 +1,5 @@
 // The objects that fence one cluster's namespace in, and the Services through which its load balancer reaches the members. Pure.
+
 import { contains, parseCidr } from "../../../../constructs/spec/cidr.js";
 import {
   type HostedSize,
@@ -11,11 +12,12 @@ import {
   slotServices,
 } from "../../../../constructs/spec/hosted-names.js";
 import { specAs } from "../../../clients/kube/kinds.js";
+import type { Manifest } from "../../../clients/kube/manifest-types.js";
 import type { KubeObject } from "../../../clients/kube/object.js";
 import type { ShardSettings } from "./settings.js";
 import type { Claim } from "./slots.js";
 
-export const namespaceObject = ({ namespace, shard, cluster, uid }: Claim): KubeObject => ({
+export const namespaceObject = ({ namespace, shard, cluster, uid }: Claim): Manifest => ({
   apiVersion: "v1",
   kind: "Namespace",
   metadata: {
@@ -32,7 +34,7 @@ export const namespaceObject = ({ namespace, shard, cluster, uid }: Claim): Kube
 /** The most members, and one pod that is still terminating. It does not follow `replicas`, because the quota changes before the members do. */
 const podsAtMost = memberLetters.length + 1;
 
-export function quotaObject(namespace: string, size: HostedSize): KubeObject {
+export function quotaObject(namespace: string, size: HostedSize): Manifest {
   const { memoryMib, memoryLimitMib } = memberSizes[size];
   const hard = {
     pods: String(podsAtMost),
@@ -57,7 +59,7 @@ function outsideBlock(cidr: string, management: string) {
 }
 
 /** The sources of incoming connections are not restricted: node ports replace them with a node's address. */
-export function policyObject({ namespace, moving }: Claim, { cidr, api_port, egress_cidrs }: ShardSettings): KubeObject {
+export function policyObject({ namespace, moving }: Claim, { cidr, api_port, egress_cidrs }: ShardSettings): Manifest {
   const own = [{ podSelector: {} }];
   const dns = {
     namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "kube-system" } },
@@ -89,8 +91,8 @@ export const peerLetters = ({ moving, replicas }: Pick<Claim, "moving" | "replic
   moving ? memberLetters.slice(0, replicas) : [];
 
 /** `pinned`: node ports that the load balancer already uses. Kubernetes assigns the others. */
-export function serviceObjects(claim: Claim, pinned: NodePorts): readonly KubeObject[] {
-  const service = (name: string, port: number, selector: Readonly<Record<string, string>>, unready: boolean): KubeObject => ({
+export function serviceObjects(claim: Claim, pinned: NodePorts): readonly Manifest[] {
+  const service = (name: string, port: number, selector: Readonly<Record<string, string>>, unready: boolean): Manifest => ({
     apiVersion: "v1",
     kind: "Service",
     metadata: { name, namespace: claim.namespace },

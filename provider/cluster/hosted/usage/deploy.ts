@@ -1,13 +1,15 @@
 // The Deployment of a shard's meter. Like the manager, it is upstream's Node.js image with one file from a ConfigMap.
+
 import { componentImages } from "../../../../constructs/spec/component-images.js";
 import { shardNamespace } from "../../../../constructs/spec/hosted-names.js";
 import type { CallOptions, KubeClient } from "../../../clients/kube/client.js";
 import { specAs } from "../../../clients/kube/kinds.js";
-import { type KubeObject, keyOf, type ObjectKey, prefix } from "../../../clients/kube/object.js";
+import type { Manifest, PodSpec, PolicyRule } from "../../../clients/kube/manifest-types.js";
+import { keyOf, type ObjectKey, prefix } from "../../../clients/kube/object.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 import { done, notYet, poll } from "../../../clients/kube/poll.js";
 import { digest } from "../../components/kube-proxy.js";
-import { nodeCommand, type PolicyRule, unprivileged } from "../../components/manager.js";
+import { nodeCommand, unprivileged } from "../../components/manager.js";
 import { rbac, rbacGroup } from "../../components/parts.js";
 import { type OperationOptions, waitOptions } from "../../lifecycle/membership/operation.js";
 import { moveConfigMap } from "../move/request.js";
@@ -25,16 +27,17 @@ export const meterKey = (shard: string): ObjectKey => ({
   name,
 });
 
-const recordsNamespace = (shard: string): KubeObject => ({
+const recordsNamespace = (shard: string): Manifest => ({
   apiVersion: "v1",
   kind: "Namespace",
   metadata: { name: usageNamespace(shard) },
 });
 
-function permissions(shard: string): readonly KubeObject[] {
+function permissions(shard: string): readonly Manifest[] {
   const rule = (resources: readonly string[], verbs: readonly string[]): PolicyRule => ({ apiGroups: [""], resources, verbs });
-  const bound = (namespace: string | undefined, rules: readonly PolicyRule[]): readonly KubeObject[] => {
-    const [kind, metadata] = namespace ? ["Role", { name, namespace }] : ["ClusterRole", { name: `${shardNamespace(shard)}-${name}` }];
+  const bound = (namespace: string | undefined, rules: readonly PolicyRule[]): readonly Manifest[] => {
+    const kind = namespace ? "Role" : "ClusterRole";
+    const metadata = namespace ? { name, namespace } : { name: `${shardNamespace(shard)}-${name}` };
     const subjects = [{ kind: "ServiceAccount", name, namespace: shardNamespace(shard) }];
     return [
       { apiVersion: rbac, kind, metadata, rules },
@@ -52,7 +55,7 @@ function permissions(shard: string): readonly KubeObject[] {
   ];
 }
 
-const podSpec = (shard: string): object => ({
+const podSpec = (shard: string): PodSpec => ({
   serviceAccountName: name,
   securityContext: { runAsNonRoot: true, runAsUser: 65_532, fsGroup: 65_532 },
   tolerations: [
@@ -92,7 +95,7 @@ const podSpec = (shard: string): object => ({
 });
 
 /** In the order of their creation. The shard's namespace must exist. `program` is the text of meter.cjs. */
-export function meterObjects(shard: string, program: string, target: UsageTarget | null): readonly KubeObject[] {
+export function meterObjects(shard: string, program: string, target: UsageTarget | null): readonly Manifest[] {
   const metadata = { name, namespace: shardNamespace(shard), labels };
   const data = { "meter.cjs": program };
   const annotations = { [revisionAnnotation]: digest(data) };

@@ -3,7 +3,7 @@
 
 import type { Clock } from "../../../base/clock.js";
 import type { KubeClient } from "../../../clients/kube/client.js";
-import type { KubeObject } from "../../../clients/kube/object.js";
+import type { Manifest } from "../../../clients/kube/manifest-types.js";
 import { type Outcome, ok } from "../../../clients/kube/outcome.js";
 import type { BootStage } from "../boot/stage.js";
 
@@ -14,7 +14,7 @@ const namespace = "kube-public";
 const rbac = "rbac.authorization.k8s.io";
 
 /** Includes its own RBAC objects, because the machine must read it before the core components are installed. */
-function objectsOf({ sha256, packed }: BootStage): readonly KubeObject[] {
+function objectsOf({ sha256, packed }: BootStage): readonly Manifest[] {
   const name = `honest-paas-boot-${sha256.slice(0, 12)}`;
   const metadata = { name, namespace, labels: { "app.kubernetes.io/managed-by": "honest-paas" } };
   const rules = [{ apiGroups: [""], resources: ["configmaps"], resourceNames: [name], verbs: ["get"] }];

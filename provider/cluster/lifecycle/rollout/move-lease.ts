@@ -17,5 +17,4 @@ export function moveOf(holder: unknown): MoveLease | null {
   return found && { shard: found[2] ?? null, finished: found[1] === "migrated" };
 }
 
-export const describeTarget = ({ shard }: Pick<MoveLease, "shard">): string =>
-  shard === null ? "dedicated machines" : `shard ${shard}`;
+export const describeTarget = ({ shard }: Pick<MoveLease, "shard">): string => (shard === null ? "dedicated machines" : `shard ${shard}`);
