@@ -1,5 +1,6 @@
 // Derives Terraform attributes from cluster.schema.json, the single source for constructs and managed resources.
 
+import { controllerClouds } from "../../constructs/spec/cloud-images.js";
 import { hasWorkingController } from "../../constructs/spec/defaults.js";
 import { valueAt } from "../../constructs/spec/deferred.js";
 import type { AddonSpec, ClusterSpec, NodeGroupSpec } from "../../constructs/spec/gen/spec.js";
@@ -57,13 +58,14 @@ function refusedBelow(path: readonly string[]): Attributes {
 /** Unknown while it depends on an unknown value, because Terraform refuses a final plan that changes a known one. */
 function defaultLoadBalancers(config: ObjectValue): boolean | typeof unknown {
   const { iaas = null } = config;
-  const clouds = isUnknown(iaas) ? ["k2"] : Object.entries(iaas ?? {}).flatMap(([cloud, settings]) => (settings === null ? [] : [cloud]));
-  if (clouds.every((cloud) => hasWorkingController(cloud, null))) return true;
+  const possible = controllerClouds.filter((cloud) => isUnknown(iaas) || (valueAt(iaas, [cloud]) ?? null) !== null);
+  const lacking = possible.filter((cloud) => !hasWorkingController(cloud, null));
+  if (lacking.length === 0) return true;
   const images = valueAt(config, ["cloud_integration", "images"]);
   const image = isUnknown(images) ? images : valueAt(images, ["cloud_controller"]);
   if (isUnknown(image)) return unknown;
   if (image) return true;
-  return isUnknown(iaas) || isUnknown(valueAt(iaas, ["k2"])) ? unknown : false;
+  return isUnknown(iaas) || lacking.every((cloud) => isUnknown(valueAt(iaas, [cloud]))) ? unknown : false;
 }
 
 /** Fields whose default in the schema has an exception in `withDefaults`. The plan must show the same value. */

@@ -35,6 +35,8 @@ const mappingOf = (vendor: Vendor): Mapping => {
       diskType: vendor.diskType,
       // A control plane node's address is an aws_eip.
       hasAddress: (spec, role) => role === "worker" && spec.vpc_config.egress === "public",
+      machineTypes: { aws_instance: "instance_type" },
+      volumeTypes: { aws_ebs_volume: "size" },
       pricedTypes: { aws_lb: "balancers", aws_eip: "addresses", aws_nat_gateway: "nat_gateways" },
     },
     limits: {

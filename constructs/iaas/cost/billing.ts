@@ -13,6 +13,10 @@ export interface Billing {
   readonly hasAddress: (spec: ClusterSpec, role: "control-plane" | "worker") => boolean;
   /** By resource type; for a Kubernetes manifest, by "TYPE KIND". */
   readonly pricedTypes: Readonly<Record<string, FlatPrice>>;
+  /** By resource type, the attribute with the instance type. The service meters these. @default none */
+  readonly machineTypes?: Readonly<Record<string, string>>;
+  /** By resource type, the attribute with the size in GiB. The service meters these. @default none */
+  readonly volumeTypes?: Readonly<Record<string, string>>;
 }
 
 /** "default" is the key of `pricing.disks` on a cloud whose default volume type has no name that honest-paas knows. */

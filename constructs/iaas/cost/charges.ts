@@ -13,8 +13,12 @@ export type Charge =
   | { readonly price: "machines" | "spot_machines"; readonly type: string; readonly count: number }
   | { readonly price: "disks"; readonly type: string; readonly count: number };
 
-/** The resource types that have one price each, on all clouds. */
-export const pricedTypes: Billing["pricedTypes"] = Object.assign({}, ...Object.values(mappings).map(({ billing }) => billing?.pricedTypes));
+/** One table of resource types for all clouds. */
+export const onAllClouds = <Table extends "pricedTypes" | "machineTypes" | "volumeTypes">(table: Table): NonNullable<Billing[Table]> =>
+  Object.assign({}, ...Object.values(mappings).map(({ billing }) => billing?.[table]));
+
+/** The resource types that have one price each. */
+export const pricedTypes = onAllClouds("pricedTypes");
 
 const billingOf = (spec: ClusterSpec): Billing => mappingOf(spec).billing ?? plainBilling;
 

@@ -28,7 +28,13 @@ const hostName: NameLimit = {
 export const hcloud: Mapping = {
   name: "hcloud",
   // hasAddress includes the addresses that are hcloud_primary_ip resources
-  billing: { ...plainBilling, hasAddress: hasPublicInterface, pricedTypes: { hcloud_load_balancer: "balancers" } },
+  billing: {
+    ...plainBilling,
+    hasAddress: hasPublicInterface,
+    machineTypes: { hcloud_server: "server_type" },
+    volumeTypes: { hcloud_volume: "size" },
+    pricedTypes: { hcloud_load_balancer: "balancers" },
+  },
   limits: {
     userDataBytes: 32_768,
     // the API accepts only text; cloud-init's Hetzner datasource decodes base64

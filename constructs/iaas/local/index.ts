@@ -32,7 +32,12 @@ function gatewayArgs(block: BalancerBlock): Partial<Arguments["honest_local_bala
 /** The mapping for `iaas.local`: machines are containers on a Docker Engine. */
 export const local: Mapping = {
   name: "local",
-  billing: { ...plainBilling, pricedTypes: { honest_local_balancer: "balancers" } },
+  billing: {
+    ...plainBilling,
+    machineTypes: { honest_local_machine: "instance_type" },
+    volumeTypes: { honest_local_disk: "size_gib" },
+    pricedTypes: { honest_local_balancer: "balancers" },
+  },
   limits: {
     // Docker has no limit. This is the smallest of any cloud, so what fits here fits everywhere.
     userDataBytes: 16_384,

@@ -20,6 +20,8 @@ export const openstack: Mapping = {
   billing: {
     ...plainBilling,
     rootDisk: "sized",
+    machineTypes: { openstack_compute_instance_v2: "flavor_name" },
+    volumeTypes: { openstack_blockstorage_volume_v3: "size" },
     pricedTypes: {
       openstack_lb_loadbalancer_v2: "balancers",
       openstack_networking_floatingip_v2: "addresses",

@@ -1,5 +1,5 @@
 // Finds what is billed in a Terraform state: the objects that exist, not those that a spec asks for.
-import { pricedTypes } from "../../../constructs/iaas/cost/charges.js";
+import { onAllClouds, pricedTypes } from "../../../constructs/iaas/cost/charges.js";
 import type { Json } from "../../base/json.js";
 import type { StoredInventory } from "../../composite/state/checkpoint.js";
 import type { Meter } from "../../fleet/billing/charges.js";
@@ -47,20 +47,8 @@ export const meterOf = (id: string): Meter =>
     description: `${id.startsWith(spotMeter) ? "Spot machine" : "Machine"} ${id.slice(id.indexOf("/") + 1)}`,
   };
 
-/** By resource type, the attribute with the instance type. */
-const machineTypes: Readonly<Record<string, string>> = {
-  honest_local_machine: "instance_type",
-  aws_instance: "instance_type",
-  openstack_compute_instance_v2: "flavor_name",
-  hcloud_server: "server_type",
-};
-/** By resource type, the attribute with the size in GiB. */
-const volumeTypes: Readonly<Record<string, string>> = {
-  honest_local_disk: "size_gib",
-  aws_ebs_volume: "size",
-  openstack_blockstorage_volume_v3: "size",
-  hcloud_volume: "size",
-};
+const machineTypes = onAllClouds("machineTypes");
+const volumeTypes = onAllClouds("volumeTypes");
 
 /** EC2 also lists attached volumes in ebs_block_device. Those are resources of their own, and outlive the machine. */
 function ownVolumes({ root_block_device: root, ebs_block_device: ebs, block_device: nova }: Json): number {
