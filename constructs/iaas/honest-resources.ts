@@ -8,11 +8,11 @@ import { type HostedControlPlane, slotId } from "../blueprint/hosted.js";
 import { issuerUrlOf } from "../blueprint/issuer-flags.js";
 import { compactRoster } from "../blueprint/roster.js";
 import { adoptionOf } from "../spec/adoption.js";
-import type { ClusterSpec } from "../spec/gen/spec.js";
+import type { ClusterSpec, NodeGroupSpec } from "../spec/gen/spec.js";
 import { computed, hasReference } from "../spec/reference.js";
 import { chosenVersions } from "../spec/rules/components.js";
 import type { Arguments, Computed } from "./gen/arguments.js";
-import type { BootOutputs, Limits, Outputs } from "./mapping.js";
+import type { BootOutputs, Context, Limits, Outputs } from "./mapping.js";
 import type { In, Ref } from "./resource.js";
 import { type Arg, type Lifecycle, ref, text, type VendorResource } from "./resource.js";
 import type { Nested } from "./typed.js";
@@ -100,10 +100,19 @@ export interface Place {
   readonly url: Arg;
 }
 
-/** The arguments that a node group gives to the honest_boot of each worker and to its honest_machine_pool alike. */
-export const groupSettings = (group: NodeGroup) =>
+export function specOfGroup({ spec }: Context, { name }: NodeGroup): NodeGroupSpec {
+  const group = spec.node_groups[name];
+  if (!group) throw new TypeError(`no group ${name}`);
+  return group;
+}
+
+/**
+ * The arguments that a node group gives to the honest_boot of each worker and to its honest_machine_pool alike. A field that changes no
+ * block comes straight from the spec.
+ */
+export const groupSettings = (group: NodeGroup, spec: NodeGroupSpec) =>
   ({
-    max_surge: group.maxSurge,
+    max_surge: spec.update_config.max_surge,
     max_unavailable: group.maxUnavailable,
     repair_after_minutes: group.repairAfterMinutes,
   }) satisfies Partial<BootArgs> & Partial<Arguments["honest_machine_pool"]>;
@@ -159,11 +168,11 @@ export const controlPlaneBoot = (place: Place, member: ControlPlane): VendorReso
 const inOrderOf = ({ successorFirst }: Member): Lifecycle => ({ createBeforeDestroy: successorFirst });
 
 /** Returns a function, so that the roster is built once for the group. */
-export function workerBootIn(place: Place, group: NodeGroup): (member: Member) => VendorResource {
+export function workerBootIn(place: Place, group: NodeGroup, spec: NodeGroupSpec): (member: Member) => VendorResource {
   const rollout: RolloutArgs = {
     roster: rosterOf(group.workers),
     late: { members: {} },
-    ...groupSettings(group),
+    ...groupSettings(group, spec),
   };
   return (member) => ({ ...boot(place, member, rollout), lifecycle: inOrderOf(member) });
 }

@@ -1,7 +1,8 @@
 // honest_machine_pool of each autoscaled node group, with the resources that the cloud's mapping adds for it.
+
 import type { NodeGroup } from "../blueprint/blueprint.js";
 import type { Arguments } from "./gen/arguments.js";
-import { access, fromPki, groupSettings, machine, nodeName, retired } from "./honest-resources.js";
+import { access, fromPki, groupSettings, machine, nodeName, retired, specOfGroup } from "./honest-resources.js";
 import type { VendorResource } from "./resource.js";
 import type { PartPlace } from "./system-part.js";
 import type { Nested } from "./typed.js";
@@ -20,7 +21,8 @@ export function poolResources(place: PartPlace, group: NodeGroup): PoolResources
   const { elastic } = group;
   if (elastic === undefined || mapping.pool === undefined) return null;
   const { resources, settings, credentials, templates } = mapping.pool(elastic, context);
-  const percentage = context.spec.node_groups[group.name]?.update_config.max_unavailable_percentage ?? null;
+  const spec = specOfGroup(context, group);
+  const percentage = spec.update_config.max_unavailable_percentage;
   const zones = elastic.zones.map(({ zone, endpointAddress, labels }) => [
     zone,
     { endpoint_address: endpointAddress, labels, template: asTexts(templates[zone] ?? {}) } satisfies Zone,
@@ -36,7 +38,7 @@ export function poolResources(place: PartPlace, group: NodeGroup): PoolResources
     tags: blueprint.tags,
     taints: elastic.taints,
     accelerator: elastic.accelerator && { resource: elastic.accelerator.resource, units_per_device: elastic.accelerator.unitsPerDevice },
-    ...groupSettings(group),
+    ...groupSettings(group, spec),
     max_unavailable: percentage === null ? group.maxUnavailable : null,
     max_unavailable_percentage: percentage,
     drain_timeout_sec: elastic.drainTimeoutSec,

@@ -17,6 +17,7 @@ import {
   endpointUrl,
   type Place,
   pki,
+  specOfGroup,
   workerBootIn,
   workerNode,
 } from "./honest-resources.js";
@@ -58,7 +59,7 @@ export function mapCluster(spec: ClusterSpec, blueprint: Blueprint, mapping: Map
       controlPlaneNode(place, member, [...way, ...besides(member), ...move.map(({ name }) => name)]),
     ]),
     ...blueprint.groups.flatMap((group) => {
-      const workerBoot = workerBootIn(place, group);
+      const workerBoot = workerBootIn(place, group, specOfGroup(context, group));
       return group.workers.flatMap((member) => [workerBoot(member), workerNode(place, group, member, besides(member))]);
     }),
     ...hosted,
