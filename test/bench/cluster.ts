@@ -182,7 +182,13 @@ export const cluster: Section<Cluster> = {
 
   limits: ({ demo: whole, ratio, noOpPlan, kubectl }) => [
     { what: "warm demo, 1 control plane node and 2 workers", figure: word(whole, 1, " s"), value: whole.median, most: 90, unit: " s" },
-    { what: "warm demo ÷ kubeadm script", figure: word(ratio, 2), value: ratio.median, most: 1, unit: "" },
+    {
+      what: "warm demo ÷ kubeadm script, to a working Service; the script has Ready nodes sooner",
+      figure: word(ratio, 2),
+      value: ratio.median,
+      most: 1,
+      unit: "",
+    },
     { what: "plan without changes of that cluster", figure: word(noOpPlan, 2, " s"), value: noOpPlan.median, most: 3, unit: " s" },
     {
       what: "kubectl call, default kubeconfig ÷ embedded key",

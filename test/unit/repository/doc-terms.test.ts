@@ -34,13 +34,13 @@ it("uses standard terms in the README, the changelog, the docs and the examples"
   expect(checked.length).toBeGreaterThan(30);
 });
 
-it("reports test runs only in docs/status.md and the pages for contributors", () => {
+it("reports test runs only in docs/status.md", () => {
   const reportsRun =
     /\b(ha(s|ve)\s+((not|never|only)\s+)?(been\s+tested|run\s+(on|only|against|in|with))|untested|tested\s+(only|against))\b/gi;
-  const userPages = pages.filter(({ path }) => /^(docs|examples)\//.test(path) && !/^docs\/(status\.md|internals|decisions)/.test(path));
-  const found = userPages.flatMap(({ path, text }) => [...withoutCode(text).matchAll(reportsRun)].map(([words]) => `${path}: ${words}`));
+  const manual = pages.filter(({ path }) => /^(docs|examples)\//.test(path) && !/^docs\/(status\.md|decisions)/.test(path));
+  const found = manual.flatMap(({ path, text }) => [...withoutCode(text).matchAll(reportsRun)].map(([words]) => `${path}: ${words}`));
   expect(found).toEqual([]);
-  expect(userPages.length).toBeGreaterThan(70);
+  expect(manual.length).toBeGreaterThan(70);
 });
 
 it.each([
