@@ -4,13 +4,13 @@ import { withoutShards } from "../spec/hosted.js";
 import type { Json } from "../spec/json.js";
 import { poolName } from "../spec/original-name.js";
 import { computed, holdsReference, isReference } from "../spec/reference.js";
-import { secretFields } from "../spec/secrets.js";
+import { withheldFields } from "../spec/secrets.js";
 
 const pointerOf = (path: readonly (string | number)[]): string =>
   path.map((part) => `/${String(part).replaceAll("~", "~0").replaceAll("/", "~1")}`).join("");
 
-/** honest_barrier and honest_boot validate these. A presigned URL is as good as a key. */
-const withheld: ReadonlySet<string> = new Set([...secretFields, ["restore", "url"]].map(pointerOf));
+/** honest_barrier and honest_boot validate these. */
+const withheld: ReadonlySet<string> = new Set(withheldFields.map(pointerOf));
 
 /** null if there is nothing to validate. Each value is an argument of its own, so that one unknown value does not hide the others. */
 function argsOf(input: Json): Args | null {

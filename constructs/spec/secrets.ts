@@ -35,6 +35,20 @@ const allSecrets = [...secretFields, ...addonSecrets];
 /** The last names of these fields. An attribute with such a name is sensitive. */
 export const secretNames: readonly string[] = [...new Set(allSecrets.map((path) => String(path.at(-1))))];
 
+/** What must not become an argument of a data source. A presigned URL is as good as a key. */
+export const withheldFields: readonly Problem["path"][] = [...secretFields, ["restore", "url"]];
+
+/** The names of secrets, and of the fields whose free-form content may hold one. */
+export const confidentialNames: readonly string[] = [
+  ...secretNames,
+  "user_data_parts",
+  "addons",
+  "restore",
+  "mirror",
+  "credentials",
+  "cni_values",
+];
+
 /** Whether a path has a secret's name, in a part of the spec that holds secrets. Elsewhere it may be a tag or a label. */
 export const isSecretPath = (path: readonly string[]): boolean =>
   secretNames.includes(path.at(-1) ?? "") &&

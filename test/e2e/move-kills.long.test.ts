@@ -7,7 +7,7 @@ import { hostedNamespace } from "../../constructs/spec/hosted-names.js";
 import { run } from "../support/clusters/demo-project.js";
 import { must } from "../support/clusters/user-project.js";
 import { type Management, managementCluster } from "../support/hosted/management.js";
-import { accessOf, expectMembers, runMove, movingProps, underLoad } from "../support/hosted/move.js";
+import { accessOf, expectMembers, movingProps, runMove, underLoad } from "../support/hosted/move.js";
 import { shardIn, type TestShard } from "../support/hosted/shard.js";
 import { baseProps, merged, workloadCluster } from "./workloads/cluster.js";
 

@@ -1,8 +1,10 @@
 // Prepares this host for `serve`: PostgreSQL, Docker, Terraform and the provider.
+
 import { existsSync, lstatSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defaultVersion } from "../../../constructs/spec/version.js";
+import { messageOf } from "../../base/error-message.js";
 import { isAlive } from "../../base/lock.js";
 import { UserError } from "../../base/user-error.js";
 import { machineImageTag } from "../../clients/mirror/machine-image.js";
@@ -41,7 +43,7 @@ export async function prepareLocalCloud(host: Host, { env, say: note, signal }: 
     await ensureBuilders(host, note, signal);
   } catch (cause) {
     if (signal.aborted) throw cause;
-    note(`warning: local clusters will fail. ${(cause as Error).message}`);
+    note(`warning: local clusters will fail. ${messageOf(cause)}`);
   }
 }
 

@@ -3,6 +3,7 @@
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { createSecureContext } from "node:tls";
+import { messageOf } from "../../base/error-message.js";
 import { readNamedInput } from "../../base/read-input.js";
 import { UserError } from "../../base/user-error.js";
 import { type Address, isLoopback, parseAddress, type Tls } from "../../service/server/listen.js";
@@ -55,7 +56,7 @@ function tlsOf(flags: FlagValues, { cwd }: Place): Tls | undefined {
   try {
     createSecureContext(tls);
   } catch (cause) {
-    throw new UserError(`--tls-cert and --tls-key are not a PEM certificate and its key: ${(cause as Error).message}`);
+    throw new UserError(`--tls-cert and --tls-key are not a PEM certificate and its key: ${messageOf(cause)}`);
   }
   return tls;
 }

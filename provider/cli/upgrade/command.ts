@@ -1,9 +1,11 @@
 // honest-paas upgrade: writes the version that the release channel offers to the file from which the configuration reads it.
+
 import { existsSync, realpathSync, renameSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { isReleaseChannel, type ReleaseChannel, releaseChannels } from "../../../constructs/spec/channels.js";
 import { choice, kubernetesVersion } from "../../../constructs/spec/spellings.js";
 import { parseVersion } from "../../../constructs/spec/version.js";
+import { messageOf } from "../../base/error-message.js";
 import { UserError } from "../../base/user-error.js";
 import { chooseCluster, clustersIn } from "../../cluster/access/access.js";
 import { readStatus } from "../../cluster/health/status/read.js";
@@ -44,7 +46,7 @@ function writeVersion(file: string, version: string): void {
     writeFileSync(temporary, `${version}\n`);
     renameSync(temporary, target);
   } catch (cause) {
-    throw new UserError(`Cannot write ${file}: ${(cause as Error).message}. The file is unchanged.`);
+    throw new UserError(`Cannot write ${file}: ${messageOf(cause)}. The file is unchanged.`);
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { join } from "node:path";
 import type { Environment } from "../../base/environment.js";
+import { messageOf } from "../../base/error-message.js";
 import { readInput } from "../../base/read-input.js";
 import { EngineError } from "./error.js";
 
@@ -26,7 +27,7 @@ function readCertificates(host: string, folder: string): NonNullable<EngineAddre
       throw new EngineError("refused", {
         code: "docker-tls-files-unreadable",
         what: "Cannot read the Docker Engine's TLS files",
-        detail: `DOCKER_CERT_PATH is "${folder}", but ${file} in it cannot be read (${(cause as Error).message}); it is needed for ${host}.`,
+        detail: `DOCKER_CERT_PATH is "${folder}", but ${file} in it cannot be read (${messageOf(cause)}); it is needed for ${host}.`,
         fix: "Put ca.pem, cert.pem and key.pem there, or unset DOCKER_CERT_PATH to connect without TLS.",
         cause,
       });

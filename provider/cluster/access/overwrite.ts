@@ -1,5 +1,7 @@
 // Overwrites a file in place. A rename would be atomic, but would lose links, owner, mode and ACLs, and fails on a bind mount.
+
 import { closeSync, fsyncSync, ftruncateSync, openSync, rmSync, writeFileSync, writeSync } from "node:fs";
+import { messageOf } from "../../base/error-message.js";
 import { UserError } from "../../base/user-error.js";
 
 function writeFrom(file: number, bytes: Buffer, start: number): void {
@@ -30,7 +32,7 @@ export function overwrite(path: string, before: Buffer, after: Buffer): void {
       throw cause;
     }
   } catch (cause) {
-    throw intact ? cause : new DamagedFileError(`Cannot write ${path}: ${(cause as Error).message}. Restore it from ${backup}.`);
+    throw intact ? cause : new DamagedFileError(`Cannot write ${path}: ${messageOf(cause)}. Restore it from ${backup}.`);
   } finally {
     if (intact) rmSync(backup, { force: true });
     closeSync(file);

@@ -1,6 +1,8 @@
 // Finds etcdutl on PATH or in the cached mirror, and reads a snapshot with it.
+
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { messageOf } from "../../base/error-message.js";
 import { outputOf } from "../../base/exec.js";
 import { hostArchitecture } from "../../clients/mirror/artefact.js";
 import { cacheRoot } from "../../clients/mirror/cache.js";
@@ -36,6 +38,6 @@ export async function etcdutlStatus(program: string, path: string, signal: Abort
     return { revision, totalKey };
   } catch (cause) {
     if (signal.aborted) throw cause;
-    return (cause as Error).message.slice(-300);
+    return messageOf(cause).slice(-300);
   }
 }

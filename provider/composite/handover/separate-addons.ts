@@ -1,4 +1,5 @@
-// The honest_addon resources that refer to a honest_cluster. They are handed over as addons of its spec: left behind, they would lose their cluster.
+// The honest_addon resources that refer to a honest_cluster. They are handed over as addons of its spec: left behind, they would lose
+// their cluster.
 import { addonPath, addonType } from "../../../constructs/iaas/addons.js";
 import { barrierName } from "../../../constructs/iaas/honest-resources.js";
 import type { Json } from "../../base/json.js";

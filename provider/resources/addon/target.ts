@@ -1,4 +1,5 @@
 // The cluster of a honest_addon, from the handle of a honest_cluster or from `access`.
+
 import { build } from "../../../constructs/blueprint/build.js";
 import { pkiName } from "../../../constructs/iaas/honest-resources.js";
 import { clusterUrl } from "../../../constructs/iaas/map.js";
@@ -9,6 +10,7 @@ import { parseStoredSpec } from "../../composite/stored-spec.js";
 import type { Context } from "../../terraform/framework/resource.js";
 import { hasUnknown, isObject, known, unknown } from "../../terraform/framework/value.js";
 import { readHandle } from "../composite/handle.js";
+import type { PkiValues } from "../pki/schema.js";
 import { accessFrom, isWholeAccess } from "../shared/access.js";
 import type { Addon } from "./schema.js";
 
@@ -30,7 +32,8 @@ function ofHandle(cluster: Addon["cluster"]): Target | undefined {
   if (!spec) return undefined;
   const blueprint = build(spec);
   const lookUp = (name: string) => handle.outside(name) ?? unknown;
-  const keys = ["ca_bundle", "client_ca_cert", "client_ca_key"].map((name) => [name, attributeAt(lookUp(pkiName), name)]);
+  const names: readonly (keyof PkiValues)[] = ["ca_bundle", "client_ca_cert", "client_ca_key"];
+  const keys = names.map((name) => [name, attributeAt(lookUp(pkiName), name)]);
   const endpoint = resolve(clusterUrl(spec, blueprint, mappingOf(spec)), lookUp);
   const access = accessIn({ access: { endpoint, server_name: blueprint.endpoint.serverName, ...Object.fromEntries(keys) } });
   return handle.known && access === null ? undefined : { name: spec.name, version: spec.version, access, mirror: spec.mirror };

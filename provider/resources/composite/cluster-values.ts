@@ -28,9 +28,10 @@ export const plannedValues =
   (name) => {
     const planned = changeOf(now, name)?.planned ?? undefined;
     if (name !== pkiName || planned === undefined) return planned;
-    const before = changeOf(now, name)?.prior?.attributes.generation ?? 0;
+    const generationOf = (pki: Partial<PkiValues> | null | undefined) => pki?.generation ?? 0;
+    const before = generationOf(changeOf(now, name)?.prior?.attributes);
     // During a CA rotation, boot documents switch to the new CAs once every node reports that it uses them.
-    const follows = (changeOf(last, name)?.planned?.generation ?? 0) !== before;
+    const follows = generationOf(changeOf(last, name)?.planned) !== before;
     return { ...planned, ...(follows ? { generation: unknown, bundle: unknown } : {}), born: planned.born === true || unknown };
   };
 

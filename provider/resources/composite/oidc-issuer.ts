@@ -1,4 +1,5 @@
 // The computed attribute oidc_issuer of honest_cluster.
+
 import { oidcProviderName } from "../../../constructs/iaas/aws/workload-identity.js";
 import { pkiName } from "../../../constructs/iaas/honest-resources.js";
 import type { ClusterSpec } from "../../../constructs/spec/gen/spec.js";
@@ -6,6 +7,7 @@ import { attributeAt, type LookUp } from "../../composite/resolve.js";
 import type { Attribute } from "../../terraform/framework/schema.js";
 import type { ValueOf } from "../../terraform/framework/typed.js";
 import { type Unknown, unknown } from "../../terraform/framework/value.js";
+import type { PkiValues } from "../pki/schema.js";
 
 const computed = (description: string) => ({ type: "string", computed: true, description }) as const;
 
@@ -26,10 +28,11 @@ export const oidcIssuerAttribute = {
 export function oidcIssuerOf({ workload_identity: wanted, iaas }: ClusterSpec, lookUp: LookUp): ValueOf<typeof oidcIssuerAttribute> {
   if (wanted === null || wanted.issuer_url === null) return null;
   const of = (resource: string, attribute: string) => attributeAt(lookUp(resource) ?? unknown, attribute) as string | Unknown;
+  const ofPki = (attribute: keyof PkiValues) => of(pkiName, attribute);
   return {
     url: wanted.issuer_url,
-    discovery_document: of(pkiName, "openid_configuration"),
-    jwks: of(pkiName, "jwks"),
+    discovery_document: ofPki("openid_configuration"),
+    jwks: ofPki("jwks"),
     provider_arn: wanted.bucket !== null && iaas.aws ? of(oidcProviderName, "arn") : null,
   };
 }

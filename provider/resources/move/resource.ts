@@ -56,7 +56,11 @@ function requestOf(value: MoveValues): string {
 const finishOrReverse =
   "Apply again with control_plane.move to finish it, or exchange the two places to reverse it (docs/guides/move-control-plane.md).";
 
-async function run({ prior, planned }: ApplyRequest<MoveValues>, context: Context, verb: "create" | "update"): Promise<StateResponse<MoveValues>> {
+async function run(
+  { prior, planned }: ApplyRequest<MoveValues>,
+  context: Context,
+  verb: "create" | "update",
+): Promise<StateResponse<MoveValues>> {
   const { cluster } = decodeMove(planned);
   const state: MoveValues = { ...planned, id: cluster, steps: stepsIn(planned), state: endOf(planned) };
   if (prior && prior.state === state.state && requestOf(prior) === requestOf(planned)) return { state };

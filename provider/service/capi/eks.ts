@@ -2,6 +2,7 @@
 
 import { AwsV4Signer } from "aws4fetch";
 import { fetch } from "undici";
+import { messageOf } from "../../base/error-message.js";
 import { responseLimits } from "../../base/net/body.js";
 import { createDispatcher } from "../../base/net/dispatcher.js";
 import { withTimeLimit } from "../../clients/kube/time-limit.js";
@@ -76,7 +77,7 @@ export function eksClient({ endpoint, ...key }: Account, stop: AbortSignal) {
         await dispatcher.destroy();
       }
     }).catch((cause: Error) => {
-      throw new EksError("ServiceUnreachable", `Cannot reach the service at ${endpoint}: ${((cause.cause ?? cause) as Error).message}`);
+      throw new EksError("ServiceUnreachable", `Cannot reach the service at ${endpoint}: ${messageOf(cause.cause ?? cause)}`);
     });
     const type = response.headers.get("x-amzn-errortype");
     if (!response.headers.has("x-amzn-requestid") || !text.startsWith("{"))

@@ -74,7 +74,14 @@ export async function place(tx: Database, project: Project, id: string, nextSlug
   const gateway = local ? gatewayOf(own?.cidr ?? network.cidr) : null;
   await tx
     .insertInto("clusters")
-    .values({ id, project_id: project.id, shard: await emptiestRunnerGroup(tx), slot, local_cidr: own?.cidr ?? null, local_gateway: gateway })
+    .values({
+      id,
+      project_id: project.id,
+      shard: await emptiestRunnerGroup(tx),
+      slot,
+      local_cidr: own?.cidr ?? null,
+      local_gateway: gateway,
+    })
     .execute();
   const spec = merged(config ? { vpc_config: config } : {}, await bindAddress(tx, project, id, tags));
   return { clusterId: id, slug: own?.slug ?? nextSlug(), spec, gateway };

@@ -25,8 +25,8 @@ export function plannerCluster(member: Member, now: number): RolloutCluster {
 }
 
 /**
- * The planner's step, except that a runner group's last wave does not hold up the next runner group while it only waits for windows. Otherwise weekly
- * windows would cost a week for each runner group.
+ * The planner's step, except that a runner group's last wave does not hold up the next group while it only waits for windows. Otherwise
+ * weekly windows would cost a week for each group.
  */
 export function nextStep(rollout: Rollout): RolloutStep {
   const step = nextRolloutStep(rollout);

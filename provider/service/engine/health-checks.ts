@@ -37,7 +37,7 @@ export async function enroll({ db, shard, driftSeconds }: Schedules): Promise<vo
     on conflict do nothing`.execute(db);
 }
 
-/** The runner group's runners share the work: each claims clusters that are due. */
+/** The runners of a group share the work: each claims clusters that are due. */
 async function claimDue({ db, shard }: Schedules, before: Date): Promise<readonly { cluster_id: string; health_at: Date }[]> {
   const { rows } = await sql<{ cluster_id: string; health_at: Date }>`with due as materialized (
       select k.cluster_id from checks k join clusters c on c.id = k.cluster_id

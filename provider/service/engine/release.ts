@@ -67,7 +67,7 @@ async function verify(schedules: Schedules, { release, concurrency }: RunnerOpti
   return "blocked";
 }
 
-/** Starts the runner as soon as its release holds the runner group, and stops it when another release takes the runner group. */
+/** Starts the runner as soon as its release holds its group, and stops it when another release takes the group. */
 export async function startRunnerForRelease(options: RunnerOptions): Promise<Runner> {
   const { db, shard, release, log, leaseSeconds } = options;
   await db.updateTable("shards").set({ release }).where("name", "=", shard).where("release", "is", null).execute();

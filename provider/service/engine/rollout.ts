@@ -75,7 +75,7 @@ export async function continuePatches({ db, shard }: Schedules): Promise<void> {
   for (const member of await started.where("c.shard", "=", shard).execute())
     await db.transaction().execute((tx) =>
       ownChange(tx, member.cluster_id, "PatchCluster", async (change, snapshot) => {
-        // The runner group's other runner may have been faster.
+        // The group's other runner may have been faster.
         const row = memberOf(tx, member).where("state", "=", "updating");
         if (!(await row.set({ message: "" }).returning("state").executeTakeFirst())) return;
         const progress = await continuePatch(change, snapshot, member.version);

@@ -1,4 +1,4 @@
-// A runner: takes the workflows of one runner group's queue from DBOS, and those of runners that stopped reporting. Only this file uses DBOS.
+// A runner: takes the workflows of its group's queue from DBOS, and those of runners that stopped reporting. Only this file uses DBOS.
 
 import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";

@@ -25,7 +25,7 @@ export const acceptRelease = (db: Database, actor: string, shard: string, given:
     await audit(tx, { projectId: null, actor, operation: "AcceptRelease", target: `${shard}/${release}` });
   });
 
-/** Moves up to `count` idle clusters, as far as the other runner group has room. Returns how many moved. Nothing changes in the clusters. */
+/** Moves up to `count` idle clusters, as far as the other group has room. Returns how many moved. Nothing changes in the clusters. */
 export const moveClusters = (db: Database, actor: string, from: string, to: string, count: number): Promise<number> =>
   db.transaction().execute(async (tx) => {
     await sql`select pg_advisory_xact_lock(hashtext('honest-paas/placement'))`.execute(tx);

@@ -1,5 +1,7 @@
 // A connection pool that finds the primary among the hosts of a URL, also after a failover. The driver's own knows one host.
+
 import pg from "pg";
+import { messageOf } from "../../base/error-message.js";
 import { parseDatabaseUrl } from "./database-url.js";
 
 type Connected = (cause: Error | undefined, client: pg.PoolClient | undefined, release: (cause?: unknown) => void) => void;
@@ -60,7 +62,7 @@ export class FailoverPool extends pg.Pool {
       } catch (cause) {
         failures.push(cause as Error);
         // The pool is full, which another host would not change.
-        if (/timeout exceeded when trying to connect/.test((cause as Error).message)) break;
+        if (/timeout exceeded when trying to connect/.test(messageOf(cause))) break;
       }
     }
     this.options.connectionString = last;

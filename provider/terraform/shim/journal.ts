@@ -1,5 +1,6 @@
 // The write-ahead journal of one cluster. An entry is synced to disk before each plugin call and after its response, so the next run knows
 // what to look for if this one is killed. The file has mode 0600, and one run holds it at a time.
+
 import {
   closeSync,
   existsSync,
@@ -14,6 +15,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname } from "node:path";
+import { messageOf } from "../../base/error-message.js";
 import { identityOf, type ProcessIdentity, stillRunning } from "../../base/process-identity.js";
 import { type Entry, type Intent, type Open, openOperations, parseJournal, type Result } from "./journal-entries.js";
 import { VendorProblem } from "./vendor.js";
@@ -62,11 +64,7 @@ export function openJournal(path: string): Journal {
     return opened(path);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === undefined) throw cause;
-    throw new VendorProblem(
-      "Cannot write the journal",
-      `${path}: ${(cause as Error).message}. No change was started.`,
-      "journal-unwritable",
-    );
+    throw new VendorProblem("Cannot write the journal", `${path}: ${messageOf(cause)}. No change was started.`, "journal-unwritable");
   }
 }
 

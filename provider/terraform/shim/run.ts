@@ -1,6 +1,8 @@
 // What the journaled operations share: the journal, the plugin pool and the timeouts.
+
 import { createHash } from "node:crypto";
 import type { Clock } from "../../base/clock.js";
+import { messageOf } from "../../base/error-message.js";
 import { type Diagnostic, error } from "../framework/diagnostic.js";
 import type { Log } from "../framework/resource.js";
 import { type ObjectValue, unknownAsNull } from "../framework/value.js";
@@ -82,7 +84,7 @@ export function tryRecord({ log }: Run, address: string, write: () => void): voi
     write();
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === undefined) throw cause;
-    log("warn", `could not record the result of ${address} in the journal: ${(cause as Error).message}`);
+    log("warn", `could not record the result of ${address} in the journal: ${messageOf(cause)}`);
   }
 }
 
@@ -102,7 +104,7 @@ function notStarted(address: string, cause: unknown): Diagnostic {
   return error(
     "journal-unwritable",
     "Cannot write the journal",
-    `The change to ${address} was not started, because without a journal entry an interruption could orphan the object: ${(cause as Error).message}.`,
+    `The change to ${address} was not started, because without a journal entry an interruption could orphan the object: ${messageOf(cause)}.`,
   );
 }
 

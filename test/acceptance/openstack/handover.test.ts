@@ -1,4 +1,4 @@
-// A cluster is handed over from constructs to honest_cluster and back on a real OpenStack API, following docs/guides/handover.md. The OpenStack
+// A handover from constructs to honest_cluster and back on a real OpenStack API, following docs/guides/handover.md. The OpenStack
 // provider's private state moves with the objects, and both interfaces can change them afterwards. The handover itself touches no object.
 // The steps build on each other, in order.
 import { copyFileSync, readFileSync } from "node:fs";

@@ -1,6 +1,7 @@
 // The client of the local cloud API.
 
 import { json } from "node:stream/consumers";
+import { messageOf } from "../../../base/error-message.js";
 import { sendDirectly } from "../../../base/net/request.js";
 import type { ApiProblem, BalancerInfo, BalancerRequest, DiskInfo } from "./protocol.js";
 
@@ -46,7 +47,7 @@ export function localApi(url: string, token: () => string): LocalApi {
       const { code, message } = value as ApiProblem;
       return { ok: false, failure: { status, code, message } };
     } catch (cause) {
-      const message = `the local cloud API at ${url} does not answer (${(cause as Error).message}); terraform apply starts it again`;
+      const message = `the local cloud API at ${url} does not answer (${messageOf(cause)}); terraform apply starts it again`;
       return { ok: false, failure: { status: 0, code: "unreachable", message } };
     }
   };
