@@ -14,6 +14,7 @@ export const applyMinutes = 90;
 
 interface Resource {
   depends_on?: string[];
+  name_check?: unknown;
   timeouts?: Record<string, string>;
 }
 interface StackJson {
@@ -45,6 +46,8 @@ function withoutCloud(synthesized: string, apiPort: number): string {
   for (const [type, resources] of Object.entries(stack.resource)) {
     for (const resource of Object.values(resources)) {
       if (resource.depends_on) resource.depends_on = resource.depends_on.filter(own);
+      // it compares lists from the cloud's API
+      delete resource.name_check;
       if (type === "honest_node" || type === "honest_barrier") resource.timeouts = { create: `${applyMinutes}m` };
     }
   }
