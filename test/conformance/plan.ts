@@ -9,7 +9,13 @@ export interface Batch {
   readonly procs: number;
 }
 
-const phaseOf = (name: string): Phase => (/\[(Serial|Disruptive)\]/.test(name) ? "serial" : "parallel");
+/**
+ * Its API server is a BestEffort pod, which gets almost no CPU while other tests start theirs. One availability check that takes five
+ * seconds makes the aggregator answer 503, and the test does not retry.
+ */
+const needsIdleNodes = /Aggregator Should be able to support the 1\.17 Sample API Server/;
+
+const phaseOf = (name: string): Phase => (/\[(Serial|Disruptive)\]/.test(name) || needsIdleNodes.test(name) ? "serial" : "parallel");
 
 /** These wait for minutes and use almost no CPU. Ginkgo starts only the [Slow] ones first, and each would block a process. */
 const longWait = /\[Slow\]|Probing container should (\*not\* be restarted|have monotonically)|CronJob should (schedule|replace)/;

@@ -19,6 +19,11 @@ it("runs long waits beside the parallel tests, then serial and disruptive tests 
   ]);
 });
 
+it("runs the aggregator's test alone", () => {
+  const aggregator = "[sig-api-machinery] Aggregator Should be able to support the 1.17 Sample API Server [Conformance]";
+  expect(planSteps([aggregator, dns], 16).at(-1)).toEqual([{ name: "serial", tests: [aggregator], procs: 1 }]);
+});
+
 it("runs one test at a time with one process, and plans no empty step", () => {
   expect(planSteps([dns, probe], 1)).toEqual([[{ name: "parallel", tests: [dns, probe], procs: 1 }]]);
 });
