@@ -52,7 +52,7 @@ export function alignedGoMod(upstreamGoMod: string, build: GoBuild, kubernetesGo
 const importPath = (build: GoBuild, path: string): string => (path ? `${build.module}/${path}` : build.module);
 const secondsSince = (begun: number): string => `${((Date.now() - begun) / 1000).toFixed(0)} s`;
 
-/** A hash of all build inputs except the Go version and optimization flags. */
+/** A hash of all build inputs except the Go version and HONEST_PAAS_QUICK_BUILD. */
 export const recipeOf = (build: GoBuild): string => hashOf(build);
 
 /** The status with which the module proxy refuses this version; undefined if it serves it. An outage is no refusal: it throws. */
@@ -74,11 +74,22 @@ async function goModOf(root: string, module: string, version: string, signal: Ab
   return readFile(join(Dir, "go.mod"), "utf8");
 }
 
+/** Modules that work with the dependencies of a newer Kubernetes. metrics-server compiles with them too, but then fails to start. */
+const quickAlignments: Readonly<Record<string, string>> = {
+  "github.com/coredns/coredns@v1.14.2": "v1.36.3",
+  "github.com/kubernetes-csi/external-provisioner/v6@v6.3.0": "v1.36.3",
+  "github.com/rancher/local-path-provisioner@v0.0.37": "v1.36.3",
+};
+
+/** HONEST_PAAS_QUICK_BUILD=1 aligns more modules, which then differ from upstream's builds in their dependencies. */
+export const alignmentOf = ({ module, version, alignedWith }: GoBuild, env: Environment): string | undefined =>
+  alignedWith ?? (env.HONEST_PAAS_QUICK_BUILD === "1" ? quickAlignments[`${module}@${version}`] : undefined);
+
 async function prepare(root: string, work: string, build: GoBuild, signal: AbortSignal): Promise<void> {
   if (await exists(join(work, "tidy.done"))) return;
   await mkdir(work, { recursive: true });
   const upstream = await goModOf(root, build.module, build.version, signal);
-  const { alignedWith } = build;
+  const alignedWith = alignmentOf(build, process.env);
   const goMod = alignedWith
     ? alignedGoMod(upstream, build, await goModOf(root, "k8s.io/kubernetes", alignedWith, signal), alignedWith)
     : wrapperGoMod(upstream, build.module, build.version, build.replace);

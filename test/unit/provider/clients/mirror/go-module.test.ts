@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { kubernetesBuild } from "../../../../../provider/clients/mirror/artefact.js";
-import { compilerEnv, compilerFlags, recipeOf, wrapperGoMod } from "../../../../../provider/clients/mirror/go-module.js";
+import { imageBuilds, kubernetesBuild } from "../../../../../provider/clients/mirror/artefact.js";
+import { alignmentOf, compilerEnv, compilerFlags, recipeOf, wrapperGoMod } from "../../../../../provider/clients/mirror/go-module.js";
+import { componentsOf, defaultVersion } from "../../../../../provider/clients/mirror/versions.js";
 
 describe("wrapperGoMod", () => {
   it("repeats replacements that name a version, drops those that name a folder", () => {
@@ -63,4 +64,11 @@ it.each([
   ["1", "-gcflags=all=-dwarf=false -l"],
 ])("inlines unless it is told not to: HONEST_PAAS_QUICK_BUILD=%s", (value, flag) => {
   expect(compilerFlags({ HONEST_PAAS_QUICK_BUILD: value })).toContain(flag);
+});
+
+it("builds the pinned CoreDNS with Kubernetes' dependencies only in a quick build", () => {
+  const { coredns, kubeRouter } = imageBuilds(componentsOf(defaultVersion) ?? expect.unreachable());
+  expect(alignmentOf(coredns, { HONEST_PAAS_QUICK_BUILD: "1" })).toBe(`v${defaultVersion}`);
+  expect(alignmentOf(coredns, {})).toBeUndefined();
+  expect(alignmentOf(kubeRouter, { HONEST_PAAS_QUICK_BUILD: "1" })).toBeUndefined();
 });
