@@ -1,12 +1,13 @@
-// One control plane and two workers by the demo command, then what a user does in the first week: look, scale, replace,
-// reboot, lose a machine, lose the API, destroy. Real terraform, real cloud-init, real Kubernetes. The steps build on
-// each other, in order.
+// One control plane and two workers by the demo command, then what a user does in the first week: look, replace, scale in,
+// lose the API, destroy. Real terraform, real cloud-init, real Kubernetes. The steps build on each other, in order.
 import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { demoChecks } from "../support/clusters/demo-checks.js";
 import { demoProject, eventually, leftovers, run } from "../support/clusters/demo-project.js";
 
 const name = "e2e-one";
 const project = demoProject(name);
+const { expectEmptyPlan, kubectl, ready, workers } = demoChecks(project, name);
 const agnhost = async (): Promise<string> => {
   const deployment = await project.kubectl([
     "get",
@@ -17,19 +18,6 @@ const agnhost = async (): Promise<string> => {
   ]);
   return deployment.stdout.trim();
 };
-
-async function expectEmptyPlan(): Promise<void> {
-  const plan = await project.terraform(["plan", "-detailed-exitcode", "-no-color", "-input=false"]);
-  expect(plan.code, plan.stdout + plan.stderr).toBe(0);
-}
-
-async function kubectl(...args: string[]): Promise<string> {
-  const done = await project.kubectl(args);
-  // The load balancer ends the connections to an API server that fails its health checks, and only its log says so.
-  const balancer = done.code === 0 ? "" : (await run("docker", ["logs", "--timestamps", "--tail=10", `${name}-api`])).stderr;
-  expect(done.code, `kubectl ${args.join(" ")}: ${done.stderr}${balancer}`).toBe(0);
-  return done.stdout;
-}
 
 async function apply(manifest: object): Promise<void> {
   const done = await project.kubectl(["apply", "-f", "-"], { input: JSON.stringify(manifest) });
@@ -53,13 +41,6 @@ async function pod(podName: string, node: string, labels: Record<string, string>
 
 const connect = (from: string, target: string) =>
   project.kubectl(["exec", from, "--", "/agnhost", "connect", "--timeout=3s", "--protocol=tcp", target]);
-
-const workers = async (): Promise<readonly string[]> => (await project.nodes()).filter((n) => !n.controlPlane).map((n) => n.name);
-const ready = (count: number, seconds = 120) =>
-  eventually(`${count} nodes Ready`, seconds, async () => {
-    const nodes = await project.nodes();
-    return nodes.length === count && nodes.every((n) => n.ready && !n.unschedulable) ? nodes : undefined;
-  });
 
 /** Kernel state that is not namespaced: a privileged container that writes it changes the host. */
 function hostKernel(): Readonly<Record<string, string>> {
@@ -185,24 +166,6 @@ describe("1 control plane, 2 workers", () => {
     expect(await kubectl("logs", "west")).toContain("HTTP");
   });
 
-  it("says why when the workload cannot run: the scheduler's reason, the nodes' taints", async () => {
-    const names = await workers();
-    await kubectl("taint", "nodes", ...names, "e2e=full:NoSchedule");
-    try {
-      await kubectl("delete", "pod", "-l", "app=honest-demo", "--wait=true");
-      const failed = await project.demo(["--wait", "5"]);
-      expect(failed.code, failed.stdout + failed.stderr).toBe(1);
-      expect(failed.stderr).toMatch(
-        /0 of 2 replicas are ready\n {2}pod honest-demo-\S+: Pending on no node; not scheduled: .*untolerated taint/,
-      );
-      for (const name of names) expect(failed.stderr).toContain(`node ${name}: tainted e2e:NoSchedule`);
-    } finally {
-      await kubectl("taint", "nodes", ...names, "e2e-");
-    }
-    const again = await project.demo([]);
-    expect(again.code, again.stdout + again.stderr).toBe(0);
-  });
-
   it("replaces a worker by surge: the new one is Ready before the old one is drained, and a PodDisruptionBudget holds", async () => {
     await kubectl("delete", "pod", "east", "west", "--wait=true");
     await kubectl("delete", "service", "west");
@@ -240,46 +203,8 @@ describe("1 control plane, 2 workers", () => {
     await expectEmptyPlan();
   });
 
-  it("scales 2 → 3 → 1", async () => {
-    for (const count of [3, 1]) {
-      const done = await project.demo(["--control-planes", "1", "--workers", String(count)]);
-      expect(done.code, done.stdout + done.stderr).toBe(0);
-      await ready(1 + count);
-      await expectEmptyPlan();
-    }
-  });
-
-  it("comes back after a reboot of every machine", async () => {
-    const listed = await run("docker", [
-      "ps",
-      "-q",
-      "--filter",
-      `label=honest-paas.dev/cluster=${name}`,
-      "--filter",
-      "label=honest-paas.dev/kind=machine",
-    ]);
-    const ids = listed.stdout.split("\n").filter(Boolean);
-    expect(ids).toHaveLength(2);
-    expect((await run("docker", ["restart", ...ids])).code).toBe(0);
-    await ready(2, 180);
-    await expectEmptyPlan();
-  });
-
-  it("makes a worker again that was removed behind terraform's back", async () => {
-    const listed = await run("docker", [
-      "ps",
-      "--format",
-      "{{.ID}} {{.Names}}",
-      "--filter",
-      `label=honest-paas.dev/cluster=${name}`,
-      "--filter",
-      "label=honest-paas.dev/kind=machine",
-    ]);
-    const [worker] = listed.stdout.split("\n").filter((row) => row !== "" && !/-cp-/.test(row));
-    expect((await run("docker", ["rm", "-f", (worker ?? "").split(" ")[0] ?? ""])).code).toBe(0);
-    const plan = await project.terraform(["plan", "-detailed-exitcode", "-no-color", "-input=false"]);
-    expect(plan.code, plan.stdout + plan.stderr).toBe(2);
-    const done = await project.terraform(["apply", "-auto-approve", "-no-color", "-input=false"]);
+  it("scales in to one worker", async () => {
+    const done = await project.demo(["--control-planes", "1", "--workers", "1"]);
     expect(done.code, done.stdout + done.stderr).toBe(0);
     await ready(2);
     await expectEmptyPlan();

@@ -1,4 +1,4 @@
-// Runs test tiers by name: the projects of vitest.config.ts, "python" and "python-integration". Each writes a report to
+// Runs test tiers by name: the projects of vitest.config.ts, and the selections of pytest below. Each writes a report to
 // HONEST_REPORTS, which sum-reports.mjs adds up. Everything from the first path or flag on goes to vitest.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -17,11 +17,17 @@ const rest = words.slice(tiers.length);
 
 // a run under another Node.js version has its own report
 const under = process.env.HONEST_NODE ? `-node${process.env.HONEST_NODE}` : "";
-const pytestMarkers = { python: "not engine and not binaries", "python-integration": "engine or binaries" };
+// each boots a machine: CI keeps the plain boots, on one Debian release
+const slowBoots = "test_real_cloud_init and (trixie or disk)";
+const pytestSelections = {
+  python: ["-m", "not engine and not binaries"],
+  "python-integration": ["-m", "engine or binaries", "-k", `not (${slowBoots})`],
+  "python-long": ["-k", slowBoots],
+};
 
 function command(tier) {
-  const markers = pytestMarkers[tier];
-  if (markers) return ["test/tools/python.mjs", "pytest", "-q", "-rs", "-m", markers, `--junitxml=${join(reports, `${tier}.xml`)}`];
+  const selection = pytestSelections[tier];
+  if (selection) return ["test/tools/python.mjs", "pytest", "-q", "-rs", ...selection, `--junitxml=${join(reports, `${tier}.xml`)}`];
   const report = `--outputFile.json=${join(reports, `vitest-${tier}${under}.json`)}`;
   const projects = tier === "unit" ? "unit*" : tier;
   return ["node_modules/vitest/vitest.mjs", "run", "--project", projects, "--reporter=default", "--reporter=json", report, ...rest];

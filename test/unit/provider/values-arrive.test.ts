@@ -1,4 +1,4 @@
-// A value arrives as typed, or is refused by name. test/acceptance/addons/like-helm.test.ts follows values to a real API server.
+// A value arrives as typed, or is refused by name. test/acceptance/addons/like-helm.long.test.ts follows values to a real API server.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

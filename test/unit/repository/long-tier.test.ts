@@ -23,6 +23,6 @@ it("has every long test in exactly one shard of .ci/long", () => {
 it("lists the shards in the order of the table, and then the others", () => {
   const listed = execFileSync("bash", [join(root, ".ci/long"), "--list"], { encoding: "utf8" });
   const ofCloud = sources(["test/e2e/openstack"], /\.test\.ts$/).map(({ path }) => `cloud-${basename(path, ".test.ts")}`);
-  const others = ["node", "conformance", "openstack-api", ...ofCloud.sort()];
+  const others = ["node", "disks", "conformance", "openstack-api", ...ofCloud.sort()];
   expect(listed.trimEnd().split("\n")).toEqual([...shards.map(([, name]) => name), ...others]);
 });
