@@ -24,8 +24,10 @@ export const fields = {
     roleArn: recorded("The project's cloud credentials create everything."),
     "resourcesVpcConfig.subnetIds": recorded("They must be subnets of the project. The operator chooses the control plane's zones."),
     "resourcesVpcConfig.securityGroupIds": refused("The operator sets security groups."),
-    "resourcesVpcConfig.endpointPublicAccess": honored("Default true. On the local cloud it is only recorded."),
-    "resourcesVpcConfig.publicAccessCidrs": honored("Default 0.0.0.0/0, which is the only value on the local cloud."),
+    "resourcesVpcConfig.endpointPublicAccess": honored("Default: the project's, or else true. On the local cloud it is only recorded."),
+    "resourcesVpcConfig.publicAccessCidrs": honored(
+      "Default: the project's, or else 0.0.0.0/0, which is the only value on the local cloud. The runners' ranges are added.",
+    ),
     "resourcesVpcConfig.endpointPrivateAccess": recorded("The API is always reachable inside the cluster's network."),
     "kubernetesNetworkConfig.serviceIpv4Cidr": honored("Only at creation."),
     "kubernetesNetworkConfig.ipFamily": honored("Only ipv4."),

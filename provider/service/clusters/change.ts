@@ -3,6 +3,7 @@
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { sql, type Updateable } from "kysely";
+import type { Json } from "../../base/json.js";
 import { retagUsage } from "../billing/intervals.js";
 import { addressOf } from "../core/configuration.js";
 import { Refusal } from "../core/errors.js";
@@ -11,6 +12,7 @@ import { type Config, isBusy, type Kind, kindNames, type Resource, type Tags, ty
 import { newSlug } from "../core/names.js";
 import type { Database } from "../store/database.js";
 import type { Tables } from "../store/schema.js";
+import { admit, operatorSpec } from "./admission.js";
 import { type Placement, place } from "./placement.js";
 import { Scope } from "./scope.js";
 
@@ -39,6 +41,9 @@ export class Change extends Scope {
   removesOnly = false;
   /** The resources of a plan that is being applied. New ones get the same random names again. */
   planned: readonly Resource[] = [];
+
+  /** The service or its operator makes the change, so the tenants' bounds do not apply. */
+  unbounded = false;
 
   /** For writes outside the clusters' tables. */
   get transaction(): Database {
@@ -82,7 +87,13 @@ export class Change extends Scope {
     );
   }
 
-  private async insert(id: string, clusterId: string, slug: string, { kind, name, config, tags }: NewResource): Promise<Resource> {
+  private admitted(kind: Kind, before: Json, config: Config): Config {
+    return this.unbounded ? config : { ...config, spec: admit(this, kind, before, config.spec) };
+  }
+
+  private async insert(id: string, clusterId: string, slug: string, wanted: NewResource): Promise<Resource> {
+    const { kind, name, tags } = wanted;
+    const config = this.admitted(kind, operatorSpec(this.project.settings, kind, tags), wanted.config);
     const runs = addressOf({ kind, name, slug }) !== null;
     if (runs) this.touched.add(clusterId);
     checkComposed(config.spec, "spec", this.project.settings);
@@ -136,8 +147,9 @@ export class Change extends Scope {
   }
 
   /** Starts an update. One that changes nothing for Terraform succeeds at once, unless `force` is set. */
-  async revise(resource: Resource, config: Config, { type, params }: UpdateRequest, force = false): Promise<Update> {
+  async revise(resource: Resource, wanted: Config, { type, params }: UpdateRequest, force = false): Promise<Update> {
     requireIdle(resource);
+    const config = this.admitted(resource.kind, resource.config.spec, wanted);
     checkComposed(config.spec, "spec", resource.config.spec);
     const same = !force && isDeepStrictEqual(JSON.parse(JSON.stringify(config.spec)), (resource.applied ?? resource.config).spec);
     // A failed update may have changed part of the resource, so asking for the old values needs a run too.

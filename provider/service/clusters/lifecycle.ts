@@ -1,10 +1,13 @@
 // The rules for clusters and node groups that hold in every API.
+
 import { defaultVersion, latestOf, supportedVersions, upgradeProblem } from "../../../constructs/spec/version.js";
+import { defaultEndpoint, everywhere, withEndpoint } from "../core/endpoint.js";
 import { invalid, Refusal } from "../core/errors.js";
 import { merged } from "../core/json.js";
 import { isDetached } from "../core/maintenance.js";
 import { type Config, currentConfig, type Resource, type Tags, type Update } from "../core/model.js";
 import { chooseOffering } from "../core/offerings.js";
+import { isLocal, type ProjectSettings } from "../core/project.js";
 import { type Change, requireIdle } from "./change.js";
 import { forgetCluster } from "./detached.js";
 import type { Webhook } from "./service.js";
@@ -21,6 +24,27 @@ export function resolveVersion(wanted: string = defaultVersion): string {
     "version",
     `got ${JSON.stringify(wanted.slice(0, 40))}. Allowed: ${[...new Set(supportedVersions.map(minorOf))].join(", ")}.`,
   );
+}
+
+/** A new cluster, before its request is applied. */
+export function clusterDefaults(settings: ProjectSettings, version?: string): Config {
+  const ranges = defaultEndpoint(settings);
+  const open = ranges.length > 0;
+  const spec = { version: resolveVersion(version) };
+  return {
+    spec: isLocal(settings.cluster) ? spec : withEndpoint(spec, ranges),
+    recorded: {
+      authenticationMode: "API",
+      supportType: "STANDARD",
+      deletionProtection: false,
+      resourcesVpcConfig: {
+        subnetIds: [],
+        endpointPublicAccess: open,
+        endpointPrivateAccess: !open,
+        publicAccessCidrs: open ? ranges : [everywhere],
+      },
+    },
+  };
 }
 
 /** `config.spec` holds only what the tenant chose; the offering and the project's settings supply the rest. */

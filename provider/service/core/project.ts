@@ -24,8 +24,23 @@ export interface IssuerHost {
   readonly ca?: string;
 }
 
+/** What tenants may set a field to. "locked": nothing but the project's own value. */
+export type Bound =
+  | "locked"
+  | {
+      readonly min?: number;
+      readonly max?: number;
+      /** For a list, its items. */
+      readonly allowed?: readonly (string | number | boolean)[];
+      /** For IPv4 ranges: each must lie in one of these. */
+      readonly within?: readonly string[];
+    };
+
+/** By the field's path in the spec, such as "backup.keep". */
+export type Bounds = Readonly<Record<string, Bound>>;
+
 export interface ProjectSettings {
-  /** Arguments of honest_cluster. A cluster copies them when it is created. */
+  /** Arguments of honest_cluster. A cluster copies them when it is created, and those that tenants can set are defaults. */
   readonly cluster: Json;
   /** The kinds of cluster that tenants can choose. Each argument in an offering's `cluster` replaces that of the project. */
   readonly offerings?: Readonly<Record<string, { readonly description?: string; readonly cluster: Json }>>;
@@ -37,6 +52,14 @@ export interface ProjectSettings {
   readonly export_state?: boolean;
   /** Arguments of honest_node_group. A node group copies them when it is created. */
   readonly node_group?: Json;
+  readonly bounds?: { readonly cluster?: Bounds; readonly node_group?: Bounds };
+  /** How runners reach the API endpoints of clusters in a cloud. */
+  readonly runners?: {
+    /** Added to every allow-list of a public endpoint. @default the project's own public_access_cidrs */
+    readonly cidrs?: readonly string[];
+    /** Whether they reach a private endpoint. @default whether the project's own endpoint is private */
+    readonly private_access?: boolean;
+  };
   /** The zones that node groups may use. Each appears as one subnet. */
   readonly zones: readonly string[];
   /** The instance types that tenants may name, each with the cloud's own type. */

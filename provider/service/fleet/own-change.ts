@@ -30,6 +30,7 @@ export async function ownChange<T>(
   const named = tx.selectFrom("projects").select(["id", "organization_id", "name", "settings", "quota"]).where("id", "=", projectId);
   const principal = { id: serviceActor, projectId, kind: "service-account", name: serviceActor, role: "admin" } as const;
   const change = new Change(tx, { principal, project: await named.executeTakeFirstOrThrow() });
+  change.unbounded = true;
   const result = await work(change, snapshot);
   if (change.touched.size > 0) {
     await enqueueReconcile(tx, clusterId);

@@ -16,6 +16,7 @@ import { type IssuerHost, isLocal, type ProjectSettings, type Quota } from "../c
 import { schemaProblem } from "../core/schema-problem.js";
 import type { AccountSettings } from "./accounts.js";
 import { billing, count, mapOf, object, organizationTenancy, projectTenancy, text } from "./declaration-schema.js";
+import { boundsProblems, projectBounds } from "./declared-bounds.js";
 import { managementClusters, offeringProblems, projectFleet } from "./declared-offerings.js";
 import type { IssuerSettings } from "./issuers.js";
 import type { Binding } from "./members.js";
@@ -57,6 +58,7 @@ const project = object(
     credentials_from_env: mapOf(text, "^[A-Z][A-Z0-9_]*$"),
     ...projectTenancy,
     ...projectFleet,
+    ...projectBounds,
   },
   ["cluster", "zones"],
 );
@@ -119,9 +121,11 @@ export function parseDeclaration(source: string, where: string): Declaration {
   }
   const problems = Object.entries(data.organizations ?? {}).flatMap(([organization, { projects, quota }]) =>
     Object.entries(projects).flatMap(([name, settings]) =>
-      [...offeringProblems(settings, settingsProblems), ...sizeProblems(settings, [settings.quota, quota])].map(
-        (problem) => `${where}: organizations.${organization}.projects.${name}.${problem}`,
-      ),
+      [
+        ...offeringProblems(settings, settingsProblems),
+        ...boundsProblems(settings),
+        ...sizeProblems(settings, [settings.quota, quota]),
+      ].map((problem) => `${where}: organizations.${organization}.projects.${name}.${problem}`),
     ),
   );
   if (problems.length > 0) throw new UserError(problems.join("\n"));

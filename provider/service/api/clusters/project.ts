@@ -4,7 +4,7 @@ import { defaultVersion, supportedVersions } from "../../../../constructs/spec/v
 import { offeredAddons } from "../../clusters/catalogue.js";
 import { resolveVersion } from "../../clusters/lifecycle.js";
 import { builtInAddons } from "../../core/configuration.js";
-import { isLocal, type Project, type ProjectSettings } from "../../core/project.js";
+import { type Bounds, isLocal, type Project, type ProjectSettings } from "../../core/project.js";
 import { sizeOf } from "../../core/quota.js";
 import { inProject } from "../access.js";
 import { type Answer, route } from "../route.js";
@@ -37,7 +37,7 @@ function bySize(settings: ProjectSettings): readonly string[] {
   return all.sort((a, b) => a.cpus - b.cpus || a.memory_gib - b.memory_gib || (a.name < b.name ? -1 : 1)).map(({ name }) => name);
 }
 
-function formOf({ settings }: Project, spec: TSchema): readonly Answer<Static<typeof Field>>[] {
+function formOf({ settings }: Project, spec: TSchema, bounds: Bounds = {}): readonly Answer<Static<typeof Field>>[] {
   const offered: Readonly<Record<string, readonly string[]>> = {
     version: supportedVersions.toReversed(),
     zones: settings.zones,
@@ -47,10 +47,16 @@ function formOf({ settings }: Project, spec: TSchema): readonly Answer<Static<ty
   return fieldsIn(spec).flatMap(({ path, schema }) => {
     const key = String(path.at(-1));
     const value = (schema.anyOf?.[0] ?? schema) as TSchema;
-    const options = offered[key] ?? value.enum ?? value.items?.enum;
-    if (refused.includes(key) || options?.length === 0) return [];
+    const bound = bounds[path.join(".")] ?? {};
+    if (bound === "locked" || refused.includes(key)) return [];
+    const { min = value.minimum, max = value.maximum, allowed } = bound;
+    const all: readonly (string | number)[] | undefined = offered[key] ?? value.enum ?? value.items?.enum;
+    // The bound of an instance type names the cloud's types, and the form the project's names for them.
+    const stored = (one: string | number): string | number => (key === "instance_type" && settings.instance_types?.[one]) || one;
+    const options = all?.filter((one) => !(one < min || one > max) && (allowed?.includes(stored(one)) ?? true));
+    if (options?.length === 0) return [];
     const about = { label: schema["x-label"], description: schema.description ?? "", change: schema["x-change"] };
-    return [{ path, ...about, type: value.type, nullable: value !== schema, options, minimum: value.minimum, maximum: value.maximum }];
+    return [{ path, ...about, type: value.type, nullable: value !== schema, options, minimum: min, maximum: max }];
   });
 }
 
@@ -79,8 +85,8 @@ export const projectRoutes = [
         ({ name }) => !builtInAddons.includes(name),
       );
       return {
-        cluster: formOf(project, ClusterSpec),
-        node_group: formOf(project, NodeGroupSpec),
+        cluster: formOf(project, ClusterSpec, project.settings.bounds?.cluster),
+        node_group: formOf(project, NodeGroupSpec, project.settings.bounds?.node_group),
         addon: formOf(project, AddonSpec),
         offerings: Object.entries(project.settings.offerings ?? {}).map(([name, { description }]) => ({ name, description })),
         addons: addons.map(({ name, versions, defaultVersion: usual }) => ({ name, versions, default_version: usual })),

@@ -8,9 +8,10 @@ import { newEntry } from "../../aws/eks/access-entries.js";
 import { checkValues, offered, versionIn } from "../../aws/eks/addons.js";
 import { checkTags, paramsOf, subnetId } from "../../aws/eks/views.js";
 import type { Change } from "../../clusters/change.js";
-import { createCluster, resolveVersion, workerVersion } from "../../clusters/lifecycle.js";
+import { clusterDefaults, createCluster, resolveVersion, workerVersion } from "../../clusters/lifecycle.js";
 import type { Webhook } from "../../clusters/service.js";
 import { SpecProblems, validateCluster } from "../../clusters/validate.js";
+import { withEndpoint } from "../../core/endpoint.js";
 import { invalid, Refusal } from "../../core/errors.js";
 import { merged } from "../../core/json.js";
 import type { Config, Kind, Resource } from "../../core/model.js";
@@ -19,8 +20,6 @@ import { principalArn } from "../../core/permissions.js";
 import { isLocal, type Project } from "../../core/project.js";
 import { type AddonSpec, ClusterSpec, type Draft, fieldsIn, NodeGroupSpec } from "./specs.js";
 import { parsedOrNull } from "./views.js";
-
-const everywhere = ["0.0.0.0/0"];
 
 /** null removes a field. */
 const withFields = (schema: TSchema, spec: Json, given: Json): Json =>
@@ -51,7 +50,7 @@ function clusterConfig(project: Project, { spec, recorded }: Config, given: Stat
   });
   const open = cidrs && cidrs.length > 0;
   return {
-    spec: cidrs ? merged(next, { vpc_config: { endpoint_public_access: open, public_access_cidrs: cidrs } }) : next,
+    spec: cidrs ? withEndpoint(next, cidrs) : next,
     recorded: merged(recorded, {
       deletionProtection,
       resourcesVpcConfig: { endpointPublicAccess: open, publicAccessCidrs: open ? cidrs : undefined },
@@ -68,19 +67,13 @@ async function revise(change: Change, resource: Resource, config: Config, type: 
 
 async function newCluster(change: Change, webhook: Webhook, { name, spec = {}, tags }: Draft): Promise<Resource> {
   const { project, principal } = change;
-  const defaults: Config = {
-    spec: { version: resolveVersion() },
-    recorded: {
-      authenticationMode: "API",
-      supportType: "STANDARD",
-      deletionProtection: false,
-      resourcesVpcConfig: { subnetIds: [], endpointPublicAccess: true, endpointPrivateAccess: false, publicAccessCidrs: everywhere },
-    },
-  };
-  const open = isLocal(project.settings.cluster)
-    ? {}
-    : { vpc_config: { public_access_cidrs: spec.vpc_config?.public_access_cidrs ?? everywhere } };
-  const cluster = await createCluster(change, webhook, name, clusterConfig(project, defaults, { ...spec, ...open }), checkTags(tags));
+  const cluster = await createCluster(
+    change,
+    webhook,
+    name,
+    clusterConfig(project, clusterDefaults(project.settings), spec),
+    checkTags(tags),
+  );
   const policy = { name: "AmazonEKSClusterAdminPolicy", namespaces: null, associatedAt: Date.now(), modifiedAt: Date.now() } as const;
   // Its first run creates the parts too.
   const growing = { ...cluster, applied: cluster.config };

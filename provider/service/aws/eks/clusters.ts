@@ -1,11 +1,13 @@
 // The operations on clusters and their updates.
 import { defaultVersion, supportedVersions } from "../../../../constructs/spec/version.js";
 import type { Json } from "../../../base/json.js";
-import { createCluster, deleteCluster, minorOf, resolveVersion, upgradeCluster } from "../../clusters/lifecycle.js";
+import { clusterDefaults, createCluster, deleteCluster, minorOf, resolveVersion, upgradeCluster } from "../../clusters/lifecycle.js";
 import type { Scope } from "../../clusters/scope.js";
+import { everywhere } from "../../core/endpoint.js";
 import { invalid } from "../../core/errors.js";
 import { merged } from "../../core/json.js";
 import { type Config, currentConfig, objectAt, type Resource, type Status } from "../../core/model.js";
+import { chooseOffering } from "../../core/offerings.js";
 import { principalArn } from "../../core/permissions.js";
 import { isLocal, type Project } from "../../core/project.js";
 import type { Inputs } from "../gen/eks.js";
@@ -23,7 +25,6 @@ const statuses: Readonly<Record<Status, string>> = {
   DELETE_FAILED: "DELETING",
 };
 const platformVersion = "eks.1";
-const everywhere = "0.0.0.0/0";
 const logTypes = ["api", "audit", "authenticator", "controllerManager", "scheduler"];
 
 const enabledLogs = (spec: Json): readonly string[] => (spec.enabled_cluster_log_types as readonly string[] | undefined) ?? [];
@@ -130,19 +131,14 @@ export const clusterOperations: Operations<
     fields: "cluster",
     async change(input, change, { region, webhook }) {
       const serviceCidr = input.kubernetesNetworkConfig?.serviceIpv4Cidr;
+      const { spec, recorded } = clusterDefaults(change.project.settings, input.version);
       const defaults: Config = {
         spec: {
-          version: resolveVersion(input.version),
-          enabled_cluster_log_types: change.project.settings.cluster.enabled_cluster_log_types,
+          ...spec,
+          enabled_cluster_log_types: chooseOffering(change.project.settings, input.tags ?? {}).cluster.enabled_cluster_log_types,
           ...(serviceCidr ? { kubernetes_network_config: { service_ipv4_cidr: serviceCidr } } : {}),
         },
-        recorded: {
-          roleArn: input.roleArn,
-          authenticationMode: "API",
-          supportType: "STANDARD",
-          deletionProtection: false,
-          resourcesVpcConfig: { subnetIds: [], endpointPublicAccess: true, endpointPrivateAccess: false, publicAccessCidrs: [everywhere] },
-        },
+        recorded: { ...recorded, roleArn: input.roleArn },
       };
       const cluster = await createCluster(
         change,

@@ -1,0 +1,23 @@
+// What every spec of a tenant passes before it is stored, whichever API it came from.
+import type { Json } from "../../base/json.js";
+import { clusterProblems, groupProblems } from "../core/bounds.js";
+import { reachableByRunners } from "../core/endpoint.js";
+import type { Kind, Tags } from "../core/model.js";
+import { chooseOffering } from "../core/offerings.js";
+import type { ProjectSettings } from "../core/project.js";
+import type { Caller } from "./scope.js";
+import { SpecProblems } from "./validate.js";
+
+/** What a new resource is compared with. */
+export function operatorSpec(settings: ProjectSettings, kind: Kind, tags: Tags): Json {
+  if (kind === "cluster") return chooseOffering(settings, tags).cluster;
+  return kind === "node-group" ? (settings.node_group ?? {}) : {};
+}
+
+/** Returns the spec to store. */
+export function admit({ project: { settings } }: Caller, kind: Kind, before: Json, after: Json): Json {
+  const check = { cluster: clusterProblems, "node-group": groupProblems }[kind as string];
+  const problems = check?.(settings, before, after) ?? [];
+  if (problems.length > 0) throw new SpecProblems(problems);
+  return kind === "cluster" ? reachableByRunners(settings, after) : after;
+}

@@ -1,0 +1,82 @@
+// Holds a tenant's change to the operator's bounds. Only fields that change are checked, so a new bound blocks no other request.
+import { isDeepStrictEqual } from "node:util";
+import { contains, parseCidr } from "../../../constructs/spec/cidr.js";
+import type { Problem } from "../../../constructs/spec/problem.js";
+import { clusterSchema, follow, memberOf, type SchemaNode } from "../../../constructs/spec/schema.js";
+import type { Json } from "../../base/json.js";
+import { defaultEndpoint, endpointOf, reachesPrivately, runnerRanges, withRunners } from "./endpoint.js";
+import { valueAt } from "./paths.js";
+import { type Bound, type Bounds, isLocal, type ProjectSettings } from "./project.js";
+
+const roots = { cluster: clusterSchema, node_group: follow({ $ref: "#/$defs/node_group" }) };
+export type Bounded = keyof typeof roots;
+
+export const endpointField = "vpc_config.public_access_cidrs";
+
+export const fieldAt = (root: Bounded, field: string): SchemaNode | undefined =>
+  field.split(".").reduce<SchemaNode | undefined>((at, key) => at && memberOf(at, key), roots[root]);
+
+/** The operator's file may have a number or a boolean in quotes. */
+const isSame = (a: unknown, b: unknown): boolean =>
+  typeof a === "object" || typeof b === "object" ? isDeepStrictEqual(a, b) : String(a) === String(b);
+
+function liesIn(range: unknown, wholes: readonly string[]): boolean {
+  const part = parseCidr(String(range));
+  return wholes.map(parseCidr).some((whole) => whole && part && contains(whole, part));
+}
+
+/** What the bound allows, or undefined if `value` is within it. */
+function excess(bound: Bound, value: unknown, before: unknown): string | undefined {
+  if (bound === "locked") return JSON.stringify(before ?? null);
+  const { min, max, allowed, within } = bound;
+  const items = [value].flat();
+  if (min !== undefined && !(Number(value) >= min)) return `at least ${min}`;
+  if (max !== undefined && !(Number(value) <= max)) return `at most ${max}`;
+  if (allowed && !items.every((item) => allowed.some((one) => isSame(one, item)))) return allowed.join(", ");
+  if (within && !items.every((item) => liesIn(item, within)))
+    return within.length > 0 ? `ranges within ${within.join(", ")}` : "only a private endpoint";
+  return undefined;
+}
+
+function problemsOf(field: string, bound: Bound, before: unknown, got: unknown): readonly Problem[] {
+  const allowed = excess(bound, got, before);
+  if (allowed === undefined) return [];
+  const message = bound === "locked" ? "is locked by the operator" : "is outside the operator's bounds";
+  return [{ code: "operator.bound", path: field.split("."), message, got, allowed }];
+}
+
+function fieldProblems(root: Bounded, bounds: Bounds, before: Json, after: Json): readonly Problem[] {
+  return Object.entries(bounds).flatMap(([field, bound]) => {
+    const valueIn = (spec: Json): unknown => valueAt(spec, field.split(".")) ?? fieldAt(root, field)?.default;
+    return isSame(valueIn(before), valueIn(after)) ? [] : problemsOf(field, bound, valueIn(before), valueIn(after));
+  });
+}
+
+const outOfReach: Problem = {
+  code: "operator.private-endpoint",
+  path: ["vpc_config", "endpoint_public_access"],
+  message: "cannot be turned off, because the service could not reach the cluster",
+  fix: "restrict the ranges instead, or ask the operator to set runners.private_access",
+};
+
+const isSameSet = (a: readonly string[], b: readonly string[]): boolean => isDeepStrictEqual(new Set(a), new Set(b));
+
+/** Without a bound of its own, an endpoint may be no more open than the project's. */
+function endpointProblems(settings: ProjectSettings, was: readonly string[], asked: readonly string[]): readonly Problem[] {
+  if (isSameSet(withRunners(settings, asked), withRunners(settings, was))) return [];
+  const bound = settings.bounds?.cluster?.[endpointField] ?? { within: defaultEndpoint(settings) };
+  // /api/v1 shows the runners' ranges, so a client may send them back.
+  const own = asked.filter((range) => !runnerRanges(settings).includes(range));
+  return [...problemsOf(endpointField, bound, was, own), ...(asked.length === 0 && !reachesPrivately(settings) ? [outOfReach] : [])];
+}
+
+/** `before`: the cluster's spec, or for a new cluster the operator's. */
+export function clusterProblems(settings: ProjectSettings, before: Json, after: Json): readonly Problem[] {
+  const { [endpointField]: _endpoint, ...others } = settings.bounds?.cluster ?? {};
+  const ofEndpoint = isLocal(after) ? [] : endpointProblems(settings, endpointOf(before), endpointOf(after));
+  return [...fieldProblems("cluster", others, before, after), ...ofEndpoint];
+}
+
+/** `before`: the group's spec, or for a new group the operator's. */
+export const groupProblems = ({ bounds }: ProjectSettings, before: Json, after: Json): readonly Problem[] =>
+  fieldProblems("node_group", bounds?.node_group ?? {}, before, after);
