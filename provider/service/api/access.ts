@@ -2,6 +2,7 @@
 
 import type { Json } from "../../base/json.js";
 import type { Change } from "../clusters/change.js";
+import { answerFor } from "../clusters/redact.js";
 import { type Caller, Scope } from "../clusters/scope.js";
 import { transact } from "../clusters/transact.js";
 import { type Action, authorize, principalArn, type WideAction } from "../core/permissions.js";
@@ -40,6 +41,7 @@ export interface InProject extends Caller {
 /** For paths below /projects/{project}, which is a name or an id. */
 export const inProject = (action: Action): Access<InProject> => ({
   action,
+  serialize: answerFor,
   async admit(exchange, { project: named = "", ...below }) {
     const { service, limits, operation, requestId, method } = exchange;
     const identity = await identityOf(exchange);

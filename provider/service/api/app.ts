@@ -52,7 +52,8 @@ export function apiRoutes(service: Service, findKey: FindKey, limits: Limits, st
     const own = result instanceof Response;
     if (own) for (const [name, value] of result.headers) responseHeaders.set(name, value);
     responseHeaders.set("content-type", own ? `${route.answer.contentMediaType}; charset=utf-8` : "application/json");
-    return new Response(own ? result.body : JSON.stringify(result), { status: route.status ?? 200, headers: responseHeaders });
+    const content = own ? result.body : (route.access.serialize?.(who, result) ?? JSON.stringify(result));
+    return new Response(content, { status: route.status ?? 200, headers: responseHeaders });
   }
 
   const open = new Set<() => void>();

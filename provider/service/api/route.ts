@@ -29,6 +29,8 @@ export interface Access<Who> {
   readonly action: Action | WideAction;
   /** Authenticates, authorizes and counts the request, or throws a Refusal. `params` are storable text, but not yet validated. */
   admit(exchange: Exchange, params: Readonly<Record<string, string>>): Promise<Who>;
+  /** The answer's JSON, without what `who` may not see. @default all of it */
+  serialize?(who: Who, answer: unknown): string;
 }
 
 type NamesIn<Path> = Path extends `${string}{${infer Name}}${infer Rest}` ? Name | NamesIn<Rest> : never;

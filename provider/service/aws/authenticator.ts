@@ -4,10 +4,11 @@ import { Hono } from "hono";
 import { messageOf } from "../../base/error-message.js";
 import { Scope } from "../clusters/scope.js";
 import type { Service } from "../clusters/service.js";
-import { accessEntryOf, type KubernetesUser, kubernetesUser } from "../core/access.js";
+import { type KubernetesUser, kubernetesUser } from "../core/access.js";
 import { Refusal } from "../core/errors.js";
 import { principalArn } from "../core/permissions.js";
 import { isUnavailable } from "../store/database.js";
+import { nameHeldSince } from "../tenancy/identity.js";
 import { readBody } from "./body.js";
 import type { Verifier } from "./signature.js";
 import { verifyToken } from "./token.js";
@@ -18,7 +19,8 @@ async function review({ db }: Service, verifier: Verifier, clusterId: string, to
   const key = await verifyToken(token, cluster.name, verifier);
   if (key.project.id !== cluster.project_id) throw new Refusal("unauthenticated", "The access key belongs to another project.");
   const entry = await new Scope(db, key).findPart(cluster, "access-entry", principalArn(key.principal));
-  return kubernetesUser(key.principal, entry && accessEntryOf(entry));
+  const isOwn = entry !== undefined && entry.created_at >= (await nameHeldSince(db, key.principal));
+  return kubernetesUser(key, cluster, isOwn ? entry : undefined);
 }
 
 function tokenIn(body: Buffer): string | undefined {

@@ -1,4 +1,5 @@
 // The AWS APIs on one port. POST / is STS, IAM or EC2, by the signature's scope; every other path is EKS.
+
 import { randomUUID } from "node:crypto";
 import type { HttpBindings } from "@hono/node-server";
 import { type Context, Hono } from "hono";
@@ -6,6 +7,7 @@ import type { Json } from "../../base/json.js";
 import type { IssuerClients } from "../auth/issuer-client.js";
 import { assumeWithToken, webIdentityOperation } from "../auth/web-identity.js";
 import type { Limits } from "../clusters/limits.js";
+import { answerFor } from "../clusters/redact.js";
 import { Scope } from "../clusters/scope.js";
 import type { Service } from "../clusters/service.js";
 import { transact } from "../clusters/transact.js";
@@ -108,7 +110,7 @@ export function awsRoutes(service: Service, verifier: Verifier, limits: Limits, 
     const key = await verify(request, claim, verifier);
     exchange.key = key;
     if (exchange.api !== "eks") return query(request, key, exchange);
-    if (name) return JSON.stringify(await eks(name, http, request, key, exchange.requestId));
+    if (name) return answerFor(key, await eks(name, http, request, key, exchange.requestId));
     throw new Refusal("not-found", `EKS has no operation at ${request.method} ${path.slice(0, 200)}.`, "UnknownOperationException");
   }
 

@@ -1,9 +1,13 @@
 // What every spec of a tenant passes before it is stored, whichever API it came from.
+
 import type { Json } from "../../base/json.js";
+import { mayRunCode } from "../core/access.js";
 import { clusterProblems, groupProblems } from "../core/bounds.js";
 import { reachableByRunners } from "../core/endpoint.js";
+import { Refusal } from "../core/errors.js";
 import type { Kind, Tags } from "../core/model.js";
 import { chooseOffering } from "../core/offerings.js";
+import { principalArn } from "../core/permissions.js";
 import type { ProjectSettings } from "../core/project.js";
 import type { Caller } from "./scope.js";
 import { SpecProblems } from "./validate.js";
@@ -15,7 +19,13 @@ export function operatorSpec(settings: ProjectSettings, kind: Kind, tags: Tags):
 }
 
 /** Returns the spec to store. */
-export function admit({ project: { settings } }: Caller, kind: Kind, before: Json, after: Json): Json {
+export function admit(caller: Caller, kind: Kind, before: Json, after: Json): Json {
+  const { settings } = caller.project;
+  if (kind === "addon" && (before.configuration_values || "") !== (after.configuration_values || "") && !mayRunCode(caller))
+    throw new Refusal(
+      "forbidden",
+      `${principalArn(caller.principal)} may not change an addon's values, because they can run any image in the cluster. Ask an admin, or ask the operator to set trusted_developers.`,
+    );
   const check = { cluster: clusterProblems, "node-group": groupProblems }[kind as string];
   const problems = check?.(settings, before, after) ?? [];
   if (problems.length > 0) throw new SpecProblems(problems);

@@ -1,6 +1,7 @@
 // Who is what inside a cluster. The authenticator reads groups from the database for each token, so removing a policy needs no run.
 import type { Resource } from "./model.js";
-import { type Principal, principalArn, type Role } from "./permissions.js";
+import { type Principal, principalArn } from "./permissions.js";
+import type { Project } from "./project.js";
 
 /** EKS access policies, each with the default ClusterRole of Kubernetes that implements it. */
 export const accessPolicies = {
@@ -18,6 +19,8 @@ export interface AssociatedPolicy {
   /** Milliseconds since the epoch. */
   readonly associatedAt: number;
   readonly modifiedAt: number;
+  /** An admin associated it. The policy that a cluster's creator gets lacks this. */
+  readonly granted?: true;
 }
 
 /** `config.recorded` of an access entry. */
@@ -32,7 +35,26 @@ export const accessEntryOf = (resource: Resource): AccessEntry => resource.confi
 export const groupPrefix = "honest-service:";
 const groupOf = (clusterRole: string, namespace?: string): string => `${groupPrefix}${clusterRole}${namespace ? `:${namespace}` : ""}`;
 
-const clusterRoleOf: Readonly<Record<Role, string>> = { admin: "cluster-admin", developer: "edit", viewer: "view" };
+export interface Member {
+  readonly principal: Principal;
+  readonly project: Pick<Project, "settings">;
+}
+
+/** Whoever can run a pod or choose an addon's image is root on the cluster's machines, and has the operator's secrets there. */
+export const mayRunCode = ({ principal: { role }, project }: Member): boolean =>
+  role === "admin" || (role === "developer" && project.settings.trusted_developers === true);
+
+function clusterRoleOf(member: Member): string {
+  if (member.principal.role === "admin") return "cluster-admin";
+  return mayRunCode(member) ? "edit" : "view";
+}
+
+/** The creator's policy holds only while its role may run code. Its entry is the one from the cluster's own transaction. */
+function policiesOf(member: Member, cluster: Resource, entry: Resource): readonly AssociatedPolicy[] {
+  const { policies } = accessEntryOf(entry);
+  if (mayRunCode(member) || entry.created_at.getTime() !== cluster.created_at.getTime()) return policies;
+  return policies.filter(({ name, granted }) => granted || name !== "AmazonEKSClusterAdminPolicy");
+}
 
 export interface KubernetesUser {
   readonly username: string;
@@ -41,14 +63,16 @@ export interface KubernetesUser {
 }
 
 /** The principal's project role applies in all of the project's clusters, and an access entry adds to it. */
-export function kubernetesUser(principal: Principal, entry: AccessEntry | undefined): KubernetesUser {
-  const granted = (entry?.policies ?? []).flatMap(({ name, namespaces }) =>
+export function kubernetesUser(member: Member, cluster: Resource, found: Resource | undefined): KubernetesUser {
+  const { principal } = member;
+  const entry = found && accessEntryOf(found);
+  const granted = (found ? policiesOf(member, cluster, found) : []).flatMap(({ name, namespaces }) =>
     (namespaces ?? [undefined]).map((namespace) => groupOf(accessPolicies[name], namespace)),
   );
   return {
     username: entry?.username ?? principalArn(principal),
     uid: principal.id,
-    groups: [...new Set([groupOf(clusterRoleOf[principal.role]), ...granted, ...(entry?.groups ?? [])])],
+    groups: [...new Set([groupOf(clusterRoleOf(member)), ...granted, ...(entry?.groups ?? [])])],
   };
 }
 

@@ -60,6 +60,8 @@ export interface ProjectSettings {
     /** Whether they reach a private endpoint. @default whether the project's own endpoint is private */
     readonly private_access?: boolean;
   };
+  /** Whether developers get `edit` in every cluster and `cluster-admin` in those that they create, and set addons' values. @default false */
+  readonly trusted_developers?: boolean;
   /** The zones that node groups may use. Each appears as one subnet. */
   readonly zones: readonly string[];
   /** The instance types that tenants may name, each with the cloud's own type. */

@@ -6,12 +6,14 @@ import { initial } from "./migrations/0001-initial.js";
 import { tenancy } from "./migrations/0002-tenancy.js";
 import { fleet } from "./migrations/0003-fleet.js";
 import { plansAndEvents } from "./migrations/0004-plans-and-events.js";
+import { issuerAge } from "./migrations/0005-issuer-age.js";
 
 export const migrations: Readonly<Record<string, string>> = {
   "0001-initial": initial,
   "0002-tenancy": tenancy,
   "0003-fleet": fleet,
   "0004-plans-and-events": plansAndEvents,
+  "0005-issuer-age": issuerAge,
 };
 
 async function missingMigrations(db: Database, all: typeof migrations): Promise<readonly string[]> {

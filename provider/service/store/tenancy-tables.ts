@@ -41,6 +41,7 @@ export interface TenancyTables {
     sign_in: boolean;
     /** It comes from `serve apply`, so the API does not change it. */
     declared: boolean;
+    created_at: Generated<Date>;
   };
   /** The people who have signed in. */
   readonly users: {

@@ -12,6 +12,7 @@ const bound = { if: { type: "string" }, then: { enum: ["locked"] }, else: limits
 
 export const projectBounds = {
   bounds: object({ cluster: mapOf(bound, "."), node_group: mapOf(bound, ".") }),
+  trusted_developers: { type: "boolean" },
   runners: object({ cidrs: ranges, private_access: { type: "boolean" } }),
 };
 

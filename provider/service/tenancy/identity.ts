@@ -36,6 +36,22 @@ const digest = (text: string): Buffer => createHash("sha256").update(text).diges
 export const userName = (issuer: string, subject: string): string =>
   `${issuer}/${/^[\w+=,.@|:-]{1,128}$/.test(subject) ? subject : `~${digest(subject).toString("hex").slice(0, 32)}`}`;
 
+/**
+ * An access entry from before this time was for an earlier holder of the name. A person's row is recreated whenever they regain a role,
+ * so for them the issuer counts.
+ */
+export async function nameHeldSince(db: Database, { id }: Principal): Promise<Date> {
+  const row = await db
+    .selectFrom("principals as who")
+    .leftJoin("users as u", "u.id", "who.user_id")
+    .leftJoin("issuers as i", "i.id", "u.issuer_id")
+    .select((one) => one.fn.coalesce("i.created_at", "who.created_at").as("since"))
+    .where("who.id", "=", id)
+    .executeTakeFirst();
+  if (!row) throw new Refusal("unauthenticated", "The access key's owner was deleted.");
+  return row.since;
+}
+
 async function ofPrincipal(db: Database, caller: Caller, via: Identity["via"]): Promise<Identity> {
   const { kind, id, name, wideRoles = [] } = caller.principal;
   const named = db.selectFrom("organizations").select(["id", "name"]).where("id", "=", caller.project.organization_id);

@@ -36,7 +36,7 @@ beforeAll(async () => {
   eks = eksClient(url, keys.admin);
   env = awsEnvironment(url, keys.admin);
   manager = await startCoreManager(management);
-  provider = await startProvider(management, url, keys.developer);
+  provider = await startProvider(management, url, keys.admin);
 }, 900_000);
 afterAll(async () => {
   await Promise.all([provider?.stop(), manager?.stop()]);

@@ -1,9 +1,13 @@
 // What a tenant cannot get past: the operator's settings, its own role, and the shares of other tenants.
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { ProjectDeclaration } from "../../../provider/service/tenancy/declaration.js";
+import { callers, createKey } from "../../../provider/service/tenancy/keys.js";
+import { admitPerson } from "../../../provider/service/tenancy/members.js";
+import { declare } from "../../../provider/service/tenancy/operator.js";
 import { eksClient, newCluster, newGroup } from "../../support/service/client.js";
 import { inCloud, type Lab, type ServiceProcess, startLab } from "../../support/service/lab.js";
-import { v1Client } from "../../support/service/v1.js";
+import { reviewer } from "../../support/service/token-review.js";
+import { allRoutes, v1Client } from "../../support/service/v1.js";
 
 let lab: Lab;
 let service: ServiceProcess;
@@ -108,5 +112,126 @@ describe.concurrent("the operator's settings", () => {
     [{ runners: { cidrs: ["office"] } }, 'runners.cidrs: got "office"'],
   ])("cannot be %j", async (settings, message) => {
     await expect(tenant("mistaken", settings as Partial<ProjectDeclaration>)).rejects.toThrow(message);
+  });
+});
+
+describe.concurrent("roles", () => {
+  const administrator = {
+    policyArn: "arn:aws:eks::aws:cluster-access-policy/AmazonEKSClusterAdminPolicy",
+    accessScope: { type: "cluster" },
+  };
+
+  it("give a developer only view in a cluster, also in its own, until an admin grants more", async () => {
+    const { id, admin, developer } = await tenant("developers");
+    await developer.eks.cluster("own");
+    const rolesOf = await reviewer(lab, service, "own");
+    expect([await rolesOf(developer.key), await rolesOf(admin.key)]).toEqual([["view"], ["cluster-admin"]]);
+    const entry = { clusterName: "own", principalArn: `arn:aws:iam::${id}:role/developer` };
+    await admin.eks.call("CreateAccessEntry", entry);
+    await admin.eks.call("AssociateAccessPolicy", { ...entry, ...administrator });
+    expect(await rolesOf(developer.key)).toEqual(["view", "cluster-admin"]);
+  });
+
+  it("give a trusted developer edit, and its own cluster for as long as it is trusted", async () => {
+    const trusted = await tenant("trusting", { trusted_developers: true });
+    await trusted.developer.eks.cluster("trusted");
+    const rolesOf = await reviewer(lab, service, "trusted");
+    expect(await rolesOf(trusted.developer.key)).toEqual(["edit", "cluster-admin"]);
+    expect(await rolesOf((await tenant("trusting")).developer.key)).toEqual(["view"]);
+  });
+
+  it("do not pass an access entry to a new service account of the same name", async () => {
+    const { id, admin } = await tenant("namesakes");
+    await admin.eks.cluster("inherited");
+    const rolesOf = await reviewer(lab, service, "inherited");
+    const account = "/projects/web/service-accounts/ci";
+    const newKey = async () => {
+      await admin.v1.call(`PUT ${account}`, { role: "viewer" });
+      const made = await admin.v1.call(`POST ${account}/keys`);
+      return { id: String(made.id), secret: String(made.secret), sessionToken: undefined, expiresAt: null };
+    };
+    const first = await newKey();
+    await admin.eks.call("CreateAccessEntry", {
+      clusterName: "inherited",
+      principalArn: `arn:aws:iam::${id}:role/ci`,
+      kubernetesGroups: ["ci"],
+    });
+    expect(await rolesOf(first)).toEqual(["view", "ci"]);
+    await admin.v1.call(`DELETE ${account}`);
+    expect(await rolesOf(await newKey())).toEqual(["view"]);
+  });
+
+  it("keep a person's access entry over a new sign-in, but not for a namesake at a new issuer", async () => {
+    const { id, admin } = await tenant("people");
+    await admin.eks.cluster("staffed");
+    const rolesOf = await reviewer(lab, service, "staffed");
+    const signIn = async (url: string) => {
+      const bindings = [{ issuer: "people", group: "all", role: "viewer", project: "web" } as const];
+      const people = {
+        projects: {},
+        issuer_hosts: [{ origin: "https://sso.invalid" }],
+        issuers: { people: { url, client_id: "c" } },
+        bindings,
+      };
+      await declare(lab.db, lab.vault, { organizations: { people } }, {});
+      const issuer = await lab.db.selectFrom("issuers").selectAll().where("name", "=", "people").executeTakeFirstOrThrow();
+      const user = await lab.db.transaction().execute((tx) => admitPerson(tx, issuer, { subject: "1", displayName: "1", groups: ["all"] }));
+      const [caller = expect.unreachable()] = await callers(lab.db, "user_id", String(user));
+      return createKey(lab.db, lab.vault, caller.principal, null);
+    };
+    await signIn("https://sso.invalid/a");
+    const principalArn = `arn:aws:iam::${id}:user/people/1`;
+    await admin.eks.call("CreateAccessEntry", { clusterName: "staffed", principalArn, kubernetesGroups: ["staff"] });
+    await lab.db.deleteFrom("users").where("subject", "=", "1").execute();
+    expect(await rolesOf(await signIn("https://sso.invalid/a"))).toEqual(["view", "staff"]);
+    await lab.db.deleteFrom("issuers").where("name", "=", "people").execute();
+    expect(await rolesOf(await signIn("https://sso.invalid/b"))).toEqual(["view"]);
+  });
+
+  it("let only an admin set an addon's values, and show no secret in them to anyone else", async () => {
+    const { admin, developer, viewer } = await tenant("secretive");
+    const secret = "canary-in-the-values";
+    const values = (n: number): string => `target: { passphrase: ${secret}-${n} }`;
+    await admin.eks.cluster("secretive");
+    await admin.eks.group("secretive", "velero");
+    const addon = { clusterName: "secretive", addonName: "velero" };
+    const path = `${clusters}/secretive/addons/velero`;
+    expect((await developer.eks.attempt("CreateAddon", { ...addon, configurationValues: "image: any" })).status).toBe(403);
+    await admin.eks.call("CreateAddon", { ...addon, configurationValues: values(1) });
+    await admin.v1.reaches("ACTIVE", path);
+    expect((await developer.v1.attempt(`PATCH ${path}`, { spec: { configuration_values: "image: any" } })).status).toBe(403);
+    await admin.v1.call(`PATCH ${path}`, { spec: { configuration_values: values(2) } });
+    await admin.v1.reaches("ACTIVE", path);
+    const update = await admin.eks.call("UpdateAddon", { ...addon, configurationValues: values(3) });
+    await admin.v1.reaches("ACTIVE", path);
+    const plan = await admin.v1.call("POST /projects/web/plans", {
+      name: "secretive",
+      addons: { velero: { configuration_values: values(4) } },
+    });
+
+    const names: Readonly<Record<string, unknown>> = { project: "web", cluster: "secretive", name: "velero", plan: plan.id };
+    const reads = allRoutes.filter((route) => route.method === "GET" && route.path.startsWith("/projects/"));
+    const showing = async ({ eks, v1 }: typeof admin): Promise<readonly string[]> => {
+      const answers: Record<string, unknown> = {
+        EksAddon: await eks.call("DescribeAddon", addon),
+        EksUpdate: await eks.call("DescribeUpdate", { name: "secretive", addonName: "velero", updateId: update.id }),
+      };
+      for (const route of reads)
+        answers[route.id] = await v1.attempt(`GET ${route.path.replace(/\{(\w+)\}/g, (_all, name) => String(names[name]))}`);
+      return Object.keys(answers).filter((id) => JSON.stringify(answers[id]).includes(secret));
+    };
+    expect(await showing(admin)).toEqual(
+      expect.arrayContaining([
+        "EksAddon",
+        "EksUpdate",
+        "DescribeCluster",
+        "DescribeAddon",
+        "DescribePlan",
+        "ListHistory",
+        "DescribeConfiguration",
+      ]),
+    );
+    expect([await showing(developer), await showing(viewer)]).toEqual([[], []]);
+    expect(JSON.stringify(await developer.eks.call("DeleteAddon", addon))).not.toContain(secret);
   });
 });

@@ -2,7 +2,7 @@
 import { Type } from "@sinclair/typebox";
 import type { Inventory } from "../../../composite/instance.js";
 import { parseCheckpoint } from "../../../composite/state/checkpoint.js";
-import { withoutSecrets } from "../../clusters/redact.js";
+import { shownTo, withoutSecrets, withValuesFor } from "../../clusters/redact.js";
 import type { Scope } from "../../clusters/scope.js";
 import type { Service } from "../../clusters/service.js";
 import { validateCluster } from "../../clusters/validate.js";
@@ -154,7 +154,7 @@ export const detailRoutes = [
             resource: String(resources.get(id)),
             status,
             issues: issues.map(({ code, message }) => ({ code, message })),
-            values: values.map(({ type, value }) => `${type} = ${value.slice(0, 300)}`),
+            values: values.map(({ type, value }) => `${type} = ${shownTo(scope, type, value).slice(0, 300)}`),
           })),
       }));
       return { items };
@@ -168,7 +168,8 @@ export const detailRoutes = [
     answer: object({ hcl: Type.String() }),
     async handle({ who: { scope }, params }) {
       const [cluster, parts] = await whole(scope, params.cluster);
-      return { hcl: renderConfiguration(withoutSecrets(cluster), parts.filter(({ status }) => status !== "DELETING").map(withoutSecrets)) };
+      const shown = parts.filter(({ status }) => status !== "DELETING").map((part) => withValuesFor(scope, withoutSecrets(part)));
+      return { hcl: renderConfiguration(withoutSecrets(cluster), shown) };
     },
   }),
 ] as const;

@@ -4,7 +4,7 @@ import type { Static, TSchema } from "@sinclair/typebox";
 import { upgradeProblem } from "../../../../constructs/spec/version.js";
 import type { Json } from "../../../base/json.js";
 import { fixedChanges } from "../../../resources/composite/immutable.js";
-import { newEntry } from "../../aws/eks/access-entries.js";
+import { admitCreator } from "../../aws/eks/access-entries.js";
 import { checkValues, offered, versionIn } from "../../aws/eks/addons.js";
 import { checkTags, paramsOf, subnetId } from "../../aws/eks/views.js";
 import type { Change } from "../../clusters/change.js";
@@ -16,7 +16,6 @@ import { invalid, Refusal } from "../../core/errors.js";
 import { merged } from "../../core/json.js";
 import type { Config, Kind, Resource } from "../../core/model.js";
 import { valueAt, withValue } from "../../core/paths.js";
-import { principalArn } from "../../core/permissions.js";
 import { isLocal, type Project } from "../../core/project.js";
 import { type AddonSpec, ClusterSpec, type Draft, fieldsIn, NodeGroupSpec } from "./specs.js";
 import { parsedOrNull } from "./views.js";
@@ -66,7 +65,7 @@ async function revise(change: Change, resource: Resource, config: Config, type: 
 }
 
 async function newCluster(change: Change, webhook: Webhook, { name, spec = {}, tags }: Draft): Promise<Resource> {
-  const { project, principal } = change;
+  const { project } = change;
   const cluster = await createCluster(
     change,
     webhook,
@@ -74,11 +73,9 @@ async function newCluster(change: Change, webhook: Webhook, { name, spec = {}, t
     clusterConfig(project, clusterDefaults(project.settings), spec),
     checkTags(tags),
   );
-  const policy = { name: "AmazonEKSClusterAdminPolicy", namespaces: null, associatedAt: Date.now(), modifiedAt: Date.now() } as const;
+  await admitCreator(change, cluster);
   // Its first run creates the parts too.
-  const growing = { ...cluster, applied: cluster.config };
-  await change.createPart(growing, newEntry({ principalArn: principalArn(principal) }, [policy]));
-  return growing;
+  return { ...cluster, applied: cluster.config };
 }
 
 async function changedCluster(change: Change, { name, spec, tags }: Draft): Promise<Resource> {

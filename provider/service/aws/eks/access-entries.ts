@@ -9,6 +9,7 @@ import {
   accessEntryOf,
   accessPolicies,
   groupPrefix,
+  mayRunCode,
   type PolicyName,
   roleBindings,
 } from "../../core/access.js";
@@ -57,12 +58,20 @@ function entryOf(
   };
 }
 
-export const newEntry = (given: Given, policies: readonly AssociatedPolicy[] = []): NewResource => ({
+const newEntry = (given: Given, policies: readonly AssociatedPolicy[] = []): NewResource => ({
   kind: "access-entry",
   name: given.principalArn,
   tags: checkTags(given.tags),
   config: { spec: {}, recorded: entryOf(given, policies) },
 });
+
+/** As in EKS, a cluster's creator administers it, unless its role may not run code. */
+export async function admitCreator(change: Change, cluster: Resource): Promise<void> {
+  if (!mayRunCode(change)) return;
+  const policy = { name: "AmazonEKSClusterAdminPolicy", namespaces: null, associatedAt: Date.now(), modifiedAt: Date.now() } as const;
+  // The cluster is still being created, which otherwise rules out new parts.
+  await change.createPart({ ...cluster, applied: cluster.config }, newEntry({ principalArn: principalArn(change.principal) }, [policy]));
+}
 
 function entryView(cluster: Resource, entry: Resource, region: string): Json {
   const { username, groups } = accessEntryOf(entry);
@@ -171,7 +180,7 @@ export const accessEntryOperations: Operations<
       const name = policyOf("policyArn", input.policyArn);
       const held = accessEntryOf(entry);
       const associatedAt = held.policies.find((one) => one.name === name)?.associatedAt ?? Date.now();
-      const policy = { name, namespaces: namespacesOf(input.accessScope), associatedAt, modifiedAt: Date.now() };
+      const policy = { name, namespaces: namespacesOf(input.accessScope), associatedAt, modifiedAt: Date.now(), granted: true } as const;
       const policies = [...held.policies.filter((one) => one.name !== name), policy];
       await withBindings(change, cluster, () => change.record(entry, { ...held, policies }));
       return { clusterName: cluster.name, principalArn: entry.name, associatedAccessPolicy: policyView(policy) };

@@ -8,11 +8,10 @@ import { invalid } from "../../core/errors.js";
 import { merged } from "../../core/json.js";
 import { type Config, currentConfig, objectAt, type Resource, type Status } from "../../core/model.js";
 import { chooseOffering } from "../../core/offerings.js";
-import { principalArn } from "../../core/permissions.js";
 import { isLocal, type Project } from "../../core/project.js";
 import type { Inputs } from "../gen/eks.js";
 import type { Operations } from "../operation.js";
-import { newEntry } from "./access-entries.js";
+import { admitCreator } from "./access-entries.js";
 import { arnOf, checkTags, epoch, healthOf, paramsOf, updateView, vpcId, zonesOf } from "./views.js";
 
 const statuses: Readonly<Record<Status, string>> = {
@@ -147,14 +146,7 @@ export const clusterOperations: Operations<
         withSettings(defaults, input, change.project),
         checkTags(input.tags),
       );
-      if (input.accessConfig?.bootstrapClusterCreatorAdminPermissions !== false) {
-        const policy = { name: "AmazonEKSClusterAdminPolicy", namespaces: null, associatedAt: Date.now(), modifiedAt: Date.now() } as const;
-        // The cluster is still being created, which otherwise rules out new parts.
-        await change.createPart(
-          { ...cluster, applied: cluster.config },
-          newEntry({ principalArn: principalArn(change.principal) }, [policy]),
-        );
-      }
+      if (input.accessConfig?.bootstrapClusterCreatorAdminPermissions !== false) await admitCreator(change, cluster);
       return clusterView(cluster, region);
     },
   },
