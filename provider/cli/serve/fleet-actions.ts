@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { systemClock } from "../../base/clock.js";
 import { UserError } from "../../base/user-error.js";
-import { detachCluster, type Export, exportCluster } from "../../service/fleet/leave.js";
-import { ownChange } from "../../service/fleet/own-change.js";
+import { detachCluster, type Export, exportCluster, unfinishedPart } from "../../service/fleet/leave.js";
+import { findSnapshot, ownChange } from "../../service/fleet/own-change.js";
 import { findRollout, policyBounds, type Steering, startRollout, steerRollout } from "../../service/fleet/rollouts.js";
 import { acceptRelease, moveClusters } from "../../service/fleet/runner-groups.js";
 import { rolloutView, rolloutViews, runnerGroupViews, troubledClusters } from "../../service/fleet/views.js";
@@ -98,9 +98,12 @@ const leave =
       throw new UserError(`--out is ${folder}, which is not empty. Choose a new folder.`);
     const id = await clusterAt(db, path);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    const pending = db.selectFrom("resources").select("id").where("cluster_id", "=", id).whereRef("generation", ">", "settled_generation");
-    if (await pending.executeTakeFirst()) io.say("Waiting for the cluster's changes to finish. Ctrl-C stops waiting.");
-    while (!io.signal.aborted && (await pending.executeTakeFirst())) await systemClock.sleep(1_000, io.signal);
+    const isBusy = async (): Promise<boolean> => {
+      const snapshot = await findSnapshot(db, id);
+      return snapshot !== undefined && (await unfinishedPart(db, snapshot)) !== undefined;
+    };
+    if (await isBusy()) io.say("Waiting for the cluster's changes to finish. Ctrl-C stops waiting.");
+    while (!io.signal.aborted && (await isBusy())) await systemClock.sleep(1_000, io.signal);
     io.signal.throwIfAborted();
     const exported: Export | undefined = await db.transaction().execute((tx) =>
       ownChange(tx, id, operation, async (change, { cluster }) => {

@@ -7,6 +7,7 @@ import { merged } from "../core/json.js";
 import { isDetached } from "../core/maintenance.js";
 import { type Config, currentConfig, type Resource, type Tags, type Update } from "../core/model.js";
 import { chooseOffering } from "../core/offerings.js";
+import { authorize } from "../core/permissions.js";
 import { isLocal, type ProjectSettings } from "../core/project.js";
 import { type Change, requireIdle } from "./change.js";
 import { forgetCluster } from "./detached.js";
@@ -78,6 +79,8 @@ export function upgradeCluster(change: Change, cluster: Resource, wanted: string
 /** `cascade`: its node groups go with it. */
 export async function deleteCluster(change: Change, cluster: Resource, cascade = false): Promise<Resource> {
   if (isDetached(cluster)) {
+    // The record holds the last copy of the state.
+    authorize(change.principal, "export-clusters");
     await forgetCluster(change.transaction, cluster.id);
     return { ...cluster, status: "DELETING" };
   }

@@ -48,8 +48,10 @@ export interface ProjectSettings {
   readonly default_offering?: string;
   /** Whether a drift check recreates missing machines. @default true */
   readonly auto_repair?: boolean;
-  /** Whether owners get a cluster's state, and may detach it. @default true */
+  /** Whether owners get a cluster's state. @default false */
   readonly export_state?: boolean;
+  /** Whether owners who get the state may also detach a cluster, which ends its bill. @default true */
+  readonly allow_detach?: boolean;
   /** Arguments of honest_node_group. A node group copies them when it is created. */
   readonly node_group?: Json;
   readonly bounds?: { readonly cluster?: Bounds; readonly node_group?: Bounds };
@@ -89,6 +91,7 @@ export const isLocal = (clusterSpec: Json): boolean => Object.hasOwn((clusterSpe
 /** The settings of the project that `serve` creates at its first start. */
 export const localSettings: ProjectSettings = {
   cluster: { iaas: { local: {} } },
+  export_state: true,
   zones: ["a", "b", "c"],
   instance_types: {
     "t3.small": "local.cpu2.mem2048",

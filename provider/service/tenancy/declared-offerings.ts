@@ -15,6 +15,7 @@ export const projectFleet = {
   default_offering: text,
   auto_repair: { type: "boolean" },
   export_state: { type: "boolean" },
+  allow_detach: { type: "boolean" },
 };
 
 function planeProblems(cluster: Json): readonly string[] {

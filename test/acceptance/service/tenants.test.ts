@@ -1,10 +1,12 @@
 // What a tenant cannot get past: the operator's settings, its own role, and the shares of other tenants.
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { exportCluster } from "../../../provider/service/fleet/leave.js";
+import { ownChange } from "../../../provider/service/fleet/own-change.js";
 import type { ProjectDeclaration } from "../../../provider/service/tenancy/declaration.js";
 import { callers, createKey } from "../../../provider/service/tenancy/keys.js";
 import { admitPerson } from "../../../provider/service/tenancy/members.js";
 import { declare } from "../../../provider/service/tenancy/operator.js";
-import { eksClient, newCluster, newGroup } from "../../support/service/client.js";
+import { eksClient, newCluster, newGroup, until } from "../../support/service/client.js";
 import { inCloud, type Lab, type ServiceProcess, startLab } from "../../support/service/lab.js";
 import { reviewer } from "../../support/service/token-review.js";
 import { allRoutes, v1Client } from "../../support/service/v1.js";
@@ -233,5 +235,40 @@ describe.concurrent("roles", () => {
     );
     expect([await showing(developer), await showing(viewer)]).toEqual([[], []]);
     expect(JSON.stringify(await developer.eks.call("DeleteAddon", addon))).not.toContain(secret);
+  });
+});
+
+describe.concurrent("leaving", () => {
+  const service_accounts = {
+    admin: { role: "admin", other_roles: ["owner"] },
+    developer: { role: "developer" },
+    viewer: { role: "viewer" },
+  } as const;
+  const filesOf = ({ files }: { readonly files?: unknown }): readonly string[] => Object.keys(files ?? {});
+
+  it("gives an owner neither the state nor a detach by default, and the operator the state", async () => {
+    const { admin } = await tenant("staying", { service_accounts, export_state: undefined as never });
+    await admin.eks.cluster("staying");
+    expect(filesOf(await admin.v1.call(`POST ${clusters}/staying/export`))).toEqual(["main.tf"]);
+    expect((await admin.v1.attempt(`POST ${clusters}/staying/detach`)).status).toBe(409);
+    const { id } = await lab.db.selectFrom("resources").select("id").where("name", "=", "staying").executeTakeFirstOrThrow();
+    const exported = await lab.db
+      .transaction()
+      .execute((tx) => ownChange(tx, id, "ExportCluster", (change, { cluster }) => exportCluster(change, lab.vault, cluster)));
+    expect(filesOf(exported ?? {})).toContain("terraform.tfstate");
+
+    const exporting = await tenant("staying", { service_accounts, export_state: true, allow_detach: false });
+    expect(filesOf(await exporting.admin.v1.call(`POST ${clusters}/staying/export`))).toContain("terraform.tfstate");
+    expect((await exporting.admin.v1.attempt(`POST ${clusters}/staying/detach`)).text).toContain("does not allow it in this project");
+  });
+
+  it("detaches a cluster whose addon waits for workers, and lets only an owner delete the record", async () => {
+    const { admin, developer } = await tenant("parting", { service_accounts });
+    await admin.eks.cluster("parting");
+    await admin.eks.call("CreateAddon", { clusterName: "parting", addonName: "metrics-server" });
+    await until("the addon's run", () => lab.cloudCalls("parting").length === 2);
+    await until("the detach", async () => (await admin.v1.attempt(`POST ${clusters}/parting/detach`)).status === 200);
+    expect((await developer.eks.attempt("DeleteCluster", { name: "parting" })).status).toBe(403);
+    expect((await admin.eks.attempt("DeleteCluster", { name: "parting" })).status).toBe(200);
   });
 });
