@@ -38,8 +38,8 @@ export interface InProject extends Caller {
   change<Result extends Json>(target: string, input: unknown, work: (change: Change) => Promise<Result>): Promise<Result>;
 }
 
-/** For paths below /projects/{project}, which is a name or an id. */
-export const inProject = (action: Action): Access<InProject> => ({
+/** For paths below /projects/{project}, which is a name or an id. `cost`: how many requests it counts as. */
+export const inProject = (action: Action, cost = 1): Access<InProject> => ({
   action,
   serialize: answerFor,
   async admit(exchange, { project: named = "", ...below }) {
@@ -47,7 +47,7 @@ export const inProject = (action: Action): Access<InProject> => ({
     const identity = await identityOf(exchange);
     const caller = callerIn(identity, named);
     const { principal, project } = caller;
-    await limits.request(project, method === "GET" || action === "read" ? "reads" : "writes");
+    await limits.admit(caller, action, method === "GET" || action === "read" ? "reads" : "writes", cost);
     const event = { projectId: project.id, actor: principalArn(principal), target: Object.values(below).join("/") };
     await audited(exchange, event, () => authorize(principal, action));
     const token = exchange.header("idempotency-key");

@@ -63,9 +63,11 @@ export async function assumeWithToken(
 
   const subject = await subjectOf(clients, issuer, token);
   checkText(subject, "WebIdentityToken");
-  await limits.request(caller.project, "writes");
+  const isTrusted = account.trust.some((one) => one.issuer === issuer.name && trusts(one, subject));
+  // Anyone can have a valid token of a public CI service.
+  await limits.request(isTrusted ? caller.project : { ...caller.project, id: `untrusted/${projectId}` }, "writes");
   const event = { projectId, actor: `token/${issuer.name}/${subject}`.slice(0, 600), operation: webIdentityOperation, requestId };
-  if (!account.trust.some((one) => one.issuer === issuer.name && trusts(one, subject))) {
+  if (!isTrusted) {
     await audit(db, { ...event, target: arn, outcome: "forbidden" });
     throw denied(`The service account does not trust the subject ${JSON.stringify(subject.slice(0, 300))}.`);
   }

@@ -49,7 +49,7 @@ export function awsRoutes(service: Service, verifier: Verifier, limits: Limits, 
 
   async function eks(name: keyof Inputs, http: Http, request: RawRequest, key: KnownKey, requestId: string): Promise<Json> {
     const operation = operations[name] as Operation<Json>;
-    await limits.request(key.project, "change" in operation ? "writes" : "reads");
+    await ("change" in operation ? limits.admit(key, operation.action, "writes") : limits.admit(key, "read", "reads"));
     if ("unsupported" in operation) throw new Refusal("invalid-request", `${name} is not supported. ${operation.unsupported}`);
     const input = inputOf(name, request, http.req.param());
     const { maxResults: _size, nextToken: _token, ...filters } = input;
@@ -77,7 +77,8 @@ export function awsRoutes(service: Service, verifier: Verifier, limits: Limits, 
     const offered = queryServices[exchange.api] ?? {};
     const name = form.get("Action") ?? "";
     const operation = Object.hasOwn(offered, name) ? offered[name] : undefined;
-    await limits.request(key.project, !operation || operation.action === "read" ? "reads" : "writes");
+    const action = operation?.action ?? "read";
+    await limits.admit(key, action, action === "read" ? "reads" : "writes");
     if (!operation)
       throw new Refusal("invalid-request", `Of ${exchange.api}, the service has only ${Object.keys(offered).join(", ")}.`, "InvalidAction");
     exchange.operation = name;

@@ -13,7 +13,8 @@ import { newSlug } from "../core/names.js";
 import type { Database } from "../store/database.js";
 import type { Tables } from "../store/schema.js";
 import { admit, operatorSpec } from "./admission.js";
-import { type Placement, place } from "./placement.js";
+import { limitCreates } from "./limits.js";
+import { lockPlacement, type Placement, place } from "./placement.js";
 import { Scope } from "./scope.js";
 
 export interface NewResource {
@@ -44,6 +45,8 @@ export class Change extends Scope {
 
   /** The service or its operator makes the change, so the tenants' bounds do not apply. */
   unbounded = false;
+  /** The transaction will be rolled back. */
+  rehearsed = false;
 
   /** For writes outside the clusters' tables. */
   get transaction(): Database {
@@ -61,6 +64,8 @@ export class Change extends Scope {
   async createCluster(wanted: NewResource, complete: (placement: Placement) => Config): Promise<Resource> {
     if (await this.findCluster(wanted.name)) throw new Refusal("conflict", `Cluster already exists with name: ${wanted.name}.`);
     const { id = randomUUID(), slug } = this.planned.find(({ kind }) => kind === "cluster") ?? {};
+    await limitCreates(this.db, this.project);
+    if (!this.rehearsed) await lockPlacement(this.db);
     const placement = await place(this.db, this.project, id, () => slug ?? newSlug(wanted.name), wanted.tags);
     return this.insert(id, id, placement.slug, { ...wanted, config: complete(placement) });
   }

@@ -1,8 +1,10 @@
 // Rate limits, counted in each API process.
 import { RateLimiterMemory, RateLimiterRes } from "rate-limiter-flexible";
 import { Refusal } from "../core/errors.js";
+import { type Action, allows, rolesOf } from "../core/permissions.js";
 import type { Project } from "../core/project.js";
 import type { Database } from "../store/database.js";
+import type { Caller } from "./scope.js";
 
 const defaults = { reads: 20, writes: 2 } as const;
 /** Counting over this time allows bursts. */
@@ -22,24 +24,35 @@ export async function limitCreates(tx: Database, { id, settings }: Project): Pro
     );
 }
 
+type Kind = keyof typeof defaults;
+
+interface Budget {
+  readonly id: string;
+  readonly settings: Pick<Project["settings"], "rate">;
+}
+
 export class Limits {
   private readonly byRate = new Map<number, RateLimiterMemory>();
 
-  private async consume(key: string, points: number, what: string): Promise<void> {
+  private async consume(key: string, points: number, what: string, cost = 1): Promise<void> {
     const limiter = this.byRate.get(points) ?? new RateLimiterMemory({ points, duration: windowSeconds });
     this.byRate.set(points, limiter);
-    await limiter.consume(key).catch((cause: unknown) => {
+    await limiter.consume(key, cost).catch((cause: unknown) => {
       if (!(cause instanceof RateLimiterRes)) throw cause;
       const wait = Math.ceil(cause.msBeforeNext / 1_000);
       throw new Refusal("throttled", `Rate exceeded: at most ${points} ${what} in ${windowSeconds} seconds. Try again in ${wait} s.`);
     });
   }
 
-  request(
-    { id, settings }: { readonly id: string; readonly settings: Pick<Project["settings"], "rate"> },
-    kind: keyof typeof defaults,
-  ): Promise<void> {
-    return this.consume(`${kind}/${id}`, (settings.rate?.[kind] ?? defaults[kind]) * windowSeconds, `${kind} of a project`);
+  /** `id` names the budget, which has the project's rate. */
+  request({ id, settings }: Budget, kind: Kind, cost = 1): Promise<void> {
+    return this.consume(`${kind}/${id}`, (settings.rate?.[kind] ?? defaults[kind]) * windowSeconds, `${kind} of a project`, cost);
+  }
+
+  /** A request that the caller's role forbids, or that manages keys, has the caller's own budget: a leaked key cannot block its revocation. */
+  admit({ principal, project }: Caller, action: Action, kind: Kind, cost = 1): Promise<void> {
+    const shared = allows(rolesOf(principal), action) && action !== "change-keys";
+    return this.request(shared ? project : { id: `principal/${principal.id}`, settings: project.settings }, kind, cost);
   }
 
   /** Counts a failed authentication. Valid requests from the address stay allowed, because it may be a proxy's. */

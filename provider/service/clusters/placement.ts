@@ -11,7 +11,6 @@ import { isLocal, type Project } from "../core/project.js";
 import { bindAddress } from "../network/addresses.js";
 import { sharedConfig, slotConfig } from "../network/networks.js";
 import type { Database } from "../store/database.js";
-import { limitCreates } from "./limits.js";
 
 export interface Placement {
   readonly clusterId: string;
@@ -62,11 +61,13 @@ function gatewayOf(cidr: unknown): string | null {
   return range ? addressAt(range, 1) : null;
 }
 
-/** Inserts the cluster's row. */
-export async function place(tx: Database, project: Project, id: string, nextSlug: () => string, tags: Tags): Promise<Placement> {
-  await limitCreates(tx, project);
-  // Runner groups and local ranges are shared by all projects, which the project's own lock does not cover.
+/** Runner groups and local ranges are shared by all projects, which the project's own lock does not cover. */
+export async function lockPlacement(tx: Database): Promise<void> {
   await sql`select pg_advisory_xact_lock(hashtext('honest-paas/placement'))`.execute(tx);
+}
+
+/** Inserts the cluster's row. Call it under `lockPlacement`, unless the row is rolled back. */
+export async function place(tx: Database, project: Project, id: string, nextSlug: () => string, tags: Tags): Promise<Placement> {
   const network = await sharedConfig(tx, project);
   const local = isLocal(project.settings.cluster);
   const { slot = null, config } = network.network_id === undefined ? {} : await freeSlot(tx, project, network);

@@ -12,6 +12,7 @@ import { Change } from "./change.js";
 import { refuseIfDetached } from "./detached.js";
 import { lockQuota, watchQuota } from "./quota.js";
 import type { Caller } from "./scope.js";
+import { inTurn } from "./turns.js";
 import { SpecProblems, validateCluster } from "./validate.js";
 
 export interface ChangeRequest {
@@ -80,7 +81,9 @@ export async function transact(
 ): Promise<Json> {
   try {
     authorize(caller.principal, request.action);
-    return await db.transaction().execute((tx) => run(tx, caller, request, work));
+    return await inTurn(`changes/${caller.project.organization_id}`, () =>
+      db.transaction().execute((tx) => run(tx, caller, request, work)),
+    );
   } catch (cause) {
     const outcome = cause instanceof Refusal ? cause.kind : cause instanceof SpecProblems ? "invalid-parameter" : null;
     if (outcome) await audit(db, { ...request, projectId: caller.principal.projectId, actor: principalArn(caller.principal), outcome });
@@ -98,10 +101,11 @@ export async function rehearse<T>(
   caller: Caller,
   work: (change: Change, overQuota: () => Promise<string | null>) => Promise<T>,
 ): Promise<T> {
-  const rehearsed = db.transaction().execute(async (tx) => {
+  const attempt = async (tx: Database): Promise<never> => {
     const { project, shared } = await lockProject(tx, caller);
     const checkQuota = await watchQuota(tx, project, shared);
     const change = new Change(tx, { ...caller, project });
+    change.rehearsed = true;
     const overQuota = () =>
       checkQuota().then(
         () => null,
@@ -110,6 +114,8 @@ export async function rehearse<T>(
     const result = await work(change, overQuota);
     for (const clusterId of change.touched) await refuseIfDetached(tx, clusterId);
     throw new RolledBack(result);
-  });
+  };
+  // A queue of their own, so that a viewer's previews do not hold up a change.
+  const rehearsed = inTurn(`previews/${caller.project.organization_id}`, () => db.transaction().execute(attempt));
   return rehearsed.catch((cause: unknown) => (cause instanceof RolledBack ? (cause.result as T) : Promise.reject(cause)));
 }

@@ -1,6 +1,8 @@
 // What the operator can do with a runner group.
+
 import { sql } from "kysely";
 import semver from "semver";
+import { lockPlacement } from "../clusters/placement.js";
 import { invalid, Refusal } from "../core/errors.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";
@@ -28,7 +30,7 @@ export const acceptRelease = (db: Database, actor: string, shard: string, given:
 /** Moves up to `count` idle clusters, as far as the other group has room. Returns how many moved. Nothing changes in the clusters. */
 export const moveClusters = (db: Database, actor: string, from: string, to: string, count: number): Promise<number> =>
   db.transaction().execute(async (tx) => {
-    await sql`select pg_advisory_xact_lock(hashtext('honest-paas/placement'))`.execute(tx);
+    await lockPlacement(tx);
     const source = await findRunnerGroup(tx, from);
     const target = await findRunnerGroup(tx, to);
     if (from === to) throw new Refusal("conflict", `The clusters are already in shard ${to}.`);

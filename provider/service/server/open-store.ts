@@ -10,11 +10,11 @@ import { columnEncryption, encryptRemaining } from "../store/encrypted-columns.j
 import { newKeyLine, readKeyRing } from "../store/key-ring.js";
 import { migrate, requireMigrated } from "../store/migrate.js";
 import { Vault } from "../store/vault.js";
-import type { Store } from "./start.js";
+import type { ProcessOptions, Store } from "./start.js";
 
 export type StoreLocation = { readonly url: string; readonly keyFile: string } | EmbeddedOptions;
 
-export interface OpenStore extends Store {
+export interface OpenStore extends Store, Pick<ProcessOptions, "reviews"> {
   readonly embedded: Embedded | null;
   /** Also stops the embedded database if this process started it, or if `always` is set. */
   close(always?: boolean): Promise<void>;
@@ -39,8 +39,9 @@ export async function openStore(location: StoreLocation, stalledMs?: number): Pr
   const embedded = "url" in location ? null : await startEmbedded(location);
   const databaseUrl = "url" in location ? location.url : String(embedded?.url);
   const db = openDatabase(databaseUrl, stalledMs);
+  const reviews = openDatabase(databaseUrl, stalledMs, 3);
   const close = async (always = false): Promise<void> => {
-    await db.destroy();
+    await Promise.all([db.destroy(), reviews.destroy()]);
     if (always || embedded?.started) await embedded?.stop();
   };
   try {
@@ -54,9 +55,10 @@ export async function openStore(location: StoreLocation, stalledMs?: number): Pr
       );
     readKeyRing(keyFile);
     const vault = new Vault(keyFile);
-    const encrypting = db.withPlugin(columnEncryption(await vault.open(db)));
+    const encryption = columnEncryption(await vault.open(db));
+    const encrypting = db.withPlugin(encryption);
     await encryptRemaining(encrypting);
-    return { databaseUrl, db: encrypting, vault, embedded, close };
+    return { databaseUrl, db: encrypting, reviews: reviews.withPlugin(encryption), vault, embedded, close };
   } catch (cause) {
     await close();
     throw isUnavailable(cause) ? new UserError(`${cause.message}. Check the database URL.`) : cause;

@@ -39,6 +39,8 @@ export interface ApiOptions {
 }
 
 export interface ProcessOptions extends Store {
+  /** The pool of the token webhook alone, so that a busy API keeps nobody out of a cluster. */
+  readonly reviews: Database;
   readonly log: Log;
   readonly address: Address;
   readonly tls: Tls | undefined;
@@ -88,7 +90,7 @@ export async function startService(options: ProcessOptions): Promise<Started> {
       // Last, because it answers every other path.
       app.route("/", awsRoutes(service, verifier, limits, issuers));
 
-      const reviews = authenticatorRoutes(service, verifier);
+      const reviews = authenticatorRoutes({ ...service, db: options.reviews }, { ...verifier, findKey: keyFinder(options.reviews, vault) });
       listeners.push(listenOnGateways({ db, log, app: reviews, authority, port: authenticator.port }));
       if (authenticator.url) {
         const tls = webhookCertificate(authority, new URL(authenticator.url).hostname);

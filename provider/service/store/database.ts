@@ -27,8 +27,8 @@ function classified(client: pg.PoolClient, lost: WeakSet<object>) {
 }
 
 /** `url` is in libpq's form. `stalledMs`: how long a transaction may be idle. */
-export function openDatabase(url: string, stalledMs = 30_000): Database {
-  const pool = new FailoverPool(url, 10, stalledMs);
+export function openDatabase(url: string, stalledMs = 30_000, connections = 10): Database {
+  const pool = new FailoverPool(url, connections, stalledMs);
   const lost = new WeakSet<object>();
   // Without listeners, a connection that PostgreSQL closes would end the process.
   pool.on("error", (_cause, client) => lost.add(client));

@@ -1,4 +1,5 @@
 // What a tenant cannot get past: the operator's settings, its own role, and the shares of other tenants.
+import { sql } from "kysely";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { exportCluster } from "../../../provider/service/fleet/leave.js";
 import { ownChange } from "../../../provider/service/fleet/own-change.js";
@@ -270,5 +271,54 @@ describe.concurrent("leaving", () => {
     await until("the detach", async () => (await admin.v1.attempt(`POST ${clusters}/parting/detach`)).status === 200);
     expect((await developer.eks.attempt("DeleteCluster", { name: "parting" })).status).toBe(403);
     expect((await admin.eks.attempt("DeleteCluster", { name: "parting" })).status).toBe(200);
+  });
+});
+
+describe("shares", () => {
+  it("count refused requests against their sender, and let an admin revoke a key whatever the project has used", async () => {
+    const { admin, developer, viewer } = await tenant("leaking", { rate: { writes: 1 } });
+    const flood = async (who: typeof admin): Promise<ReadonlySet<number>> => {
+      const statuses = new Set<number>();
+      for (let n = 0; n < 12; n += 1) {
+        statuses.add((await who.eks.attempt("DeleteCluster", { name: "absent" })).status);
+        statuses.add((await who.v1.attempt(`DELETE ${clusters}/absent`)).status);
+      }
+      return statuses;
+    };
+    expect(await flood(viewer)).toEqual(new Set([403, 429]));
+    expect(await flood(developer)).toEqual(new Set([404, 429]));
+    expect((await admin.v1.attempt(`DELETE /projects/web/keys/${developer.key.id}`)).status).toBe(200);
+  });
+
+  it("serve other tenants while any number of one's requests wait for its lock", async () => {
+    const [busy, other] = await Promise.all([tenant("busy"), tenant("bystander")]);
+    const waiting = await lab.db.transaction().execute(async (tx) => {
+      await tx.selectFrom("projects").select("id").where("id", "=", busy.id).forNoKeyUpdate().execute();
+      const requests = Array.from({ length: 15 }, (_, n) => [
+        busy.viewer.v1.attempt("POST /projects/web/previews", { name: `c${n}`, create: true }),
+        busy.admin.v1.attempt(`DELETE ${clusters}/absent`),
+      ]).flat();
+      const blocked = sql`select pid from pg_stat_activity where wait_event_type = 'Lock'`;
+      await until("requests wait", async () => (await blocked.execute(lab.db)).rows.length >= 2);
+      await other.admin.eks.cluster("unaffected");
+      expect((await blocked.execute(lab.db)).rows).toHaveLength(2);
+      return requests;
+    });
+    expect(new Set((await Promise.all(waiting)).map(({ status }) => status))).toEqual(new Set([200, 404]));
+  });
+
+  it("review tokens while every connection of the API waits", async () => {
+    const { admin } = await tenant("reviewed");
+    await admin.eks.cluster("reviewed");
+    const rolesOf = await reviewer(lab, service, "reviewed");
+    const waiting = await lab.db.transaction().execute(async (tx) => {
+      await sql`lock table availability`.execute(tx);
+      const requests = Array.from({ length: 12 }, () => admin.v1.attempt(`GET ${clusters}`));
+      const blocked = sql`select pid from pg_stat_activity where wait_event_type = 'Lock'`;
+      await until("the pool is full", async () => (await blocked.execute(lab.db)).rows.length >= 10);
+      expect(await rolesOf(admin.key)).toEqual(["cluster-admin"]);
+      return requests;
+    });
+    expect(new Set((await Promise.all(waiting)).map(({ status }) => status))).toEqual(new Set([200]));
   });
 });

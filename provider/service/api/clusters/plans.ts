@@ -105,7 +105,8 @@ export const planRoutes = [
     path: "/projects/{project}/previews",
     tag,
     summary: "Validate a draft, and forecast its blocks, price and quota without Terraform",
-    access: inProject("read"),
+    // It does all the work of a change.
+    access: inProject("read", 5),
     body: Draft,
     answer: Preview,
     handle: async ({ who, body, service }) => (await rehearseDraft(service, who, body)).preview,
