@@ -6,11 +6,12 @@ import { declareManagementCluster } from "../clusters/management-clusters.js";
 import { Refusal } from "../core/errors.js";
 import { newProjectId } from "../core/names.js";
 import type { Principal } from "../core/permissions.js";
+import type { Project } from "../core/project.js";
 import { createNetwork } from "../network/networks.js";
 import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";
 import type { Vault } from "../store/vault.js";
-import { putAccount } from "./accounts.js";
+import { type AccountSettings, accountsOf, putAccount } from "./accounts.js";
 import { encryptCredentials } from "./credentials.js";
 import type { Declaration, OrganizationDeclaration, ProjectDeclaration } from "./declaration.js";
 import { requireManagementClusters } from "./declared-offerings.js";
@@ -25,6 +26,15 @@ function valuesOf(variables: Readonly<Record<string, string>>, env: Environment,
     return [name, value];
   };
   return Object.fromEntries(Object.entries(variables).map(read));
+}
+
+/** A project's admin may have made the account or its keys, and must not gain a role of the organization or the operator through them. */
+async function declareAccount(tx: Database, project: Pick<Project, "id" | "organization_id">, name: string, given: AccountSettings) {
+  const before = await accountsOf(tx, project.id).where("name", "=", name).executeTakeFirst();
+  await putAccount(tx, project, name, { other_roles: [], ...given });
+  if (!before || (given.other_roles ?? []).every((role) => before.wide_roles.includes(role))) return;
+  for (const table of ["access_keys", "sessions"] as const) await tx.deleteFrom(table).where("principal_id", "=", before.id).execute();
+  await audit(tx, { projectId: project.id, actor: "operator", operation: "RevokeAccessKey", target: `${name}/*` });
 }
 
 async function declareProject(
@@ -49,8 +59,7 @@ async function declareProject(
     const credentials = encryptCredentials(await vault.cipher(tx, id), id, valuesOf(variables, env, path));
     await tx.updateTable("projects").set({ credentials }).where("id", "=", id).execute();
   }
-  for (const [name, account] of Object.entries(accounts))
-    await putAccount(tx, { id, organization_id: organizationId }, name, { other_roles: [], ...account });
+  for (const [name, account] of Object.entries(accounts)) await declareAccount(tx, { id, organization_id: organizationId }, name, account);
   await createNetwork(tx, { id, name: path.split("/")[1] ?? "", settings });
   await audit(tx, { projectId: id, actor: "operator", operation: "DeclareProject", target: path });
   return id;
@@ -74,35 +83,49 @@ async function declareOrganization(tx: Database, vault: Vault, name: string, dec
   return ids;
 }
 
-/** Creates and updates, and deletes only role bindings. Returns the ids of the projects by "ORGANIZATION/PROJECT". */
-export const declare = (db: Database, vault: Vault, declaration: Declaration, env: Environment): Promise<ReadonlyMap<string, string>> =>
-  db.transaction().execute(async (tx) => {
-    for (const [name, { capacity }] of Object.entries(declaration.shards ?? {}))
-      await tx
-        .insertInto("shards")
-        .values({ name, capacity })
-        .onConflict((conflict) => conflict.column("name").doUpdateSet({ capacity }))
-        .execute();
-    for (const [name, { handle_from_env: variable }] of Object.entries(declaration.management_clusters ?? {}))
-      await declareManagementCluster(tx, vault, name, env[variable]);
-    const ids = new Map<string, string>();
-    for (const [name, declared] of Object.entries(declaration.organizations ?? {})) {
-      const own = await declareOrganization(tx, vault, name, declared, env).catch((cause: unknown) => {
-        throw cause instanceof Refusal ? new UserError(`Organization ${name}: ${cause.message}`) : cause;
-      });
-      for (const [path, id] of own) ids.set(path, id);
+async function declareShared(tx: Database, vault: Vault, declaration: Declaration, env: Environment): Promise<void> {
+  for (const [name, { capacity }] of Object.entries(declaration.shards ?? {}))
+    await tx
+      .insertInto("shards")
+      .values({ name, capacity })
+      .onConflict((conflict) => conflict.column("name").doUpdateSet({ capacity }))
+      .execute();
+  for (const [name, { handle_from_env: variable }] of Object.entries(declaration.management_clusters ?? {}))
+    await declareManagementCluster(tx, vault, name, env[variable]);
+  if (!declaration.billing) return;
+  const values = { provider: declaration.billing.provider, prices: JSON.stringify(declaration.billing.prices) };
+  await tx
+    .insertInto("billing")
+    .values(values)
+    .onConflict((conflict) => conflict.column("only_row").doUpdateSet(values))
+    .execute();
+  await audit(tx, { projectId: null, actor: "operator", operation: "DeclarePrices", target: "billing" });
+}
+
+/**
+ * Creates and updates, and deletes only role bindings. Each organization has a transaction of its own, because what its tenants have made
+ * can conflict with the file. Returns the ids of the projects by "ORGANIZATION/PROJECT".
+ */
+export async function declare(
+  db: Database,
+  vault: Vault,
+  declaration: Declaration,
+  env: Environment,
+): Promise<ReadonlyMap<string, string>> {
+  await db.transaction().execute((tx) => declareShared(tx, vault, declaration, env));
+  const ids = new Map<string, string>();
+  const failures: string[] = [];
+  for (const [name, declared] of Object.entries(declaration.organizations ?? {}))
+    try {
+      for (const [path, id] of await db.transaction().execute((tx) => declareOrganization(tx, vault, name, declared, env)))
+        ids.set(path, id);
+    } catch (cause) {
+      if (!(cause instanceof Refusal || cause instanceof UserError)) throw cause;
+      failures.push(`Organization ${name} was not changed: ${cause.message}`);
     }
-    if (declaration.billing) {
-      const values = { provider: declaration.billing.provider, prices: JSON.stringify(declaration.billing.prices) };
-      await tx
-        .insertInto("billing")
-        .values(values)
-        .onConflict((conflict) => conflict.column("only_row").doUpdateSet(values))
-        .execute();
-      await audit(tx, { projectId: null, actor: "operator", operation: "DeclarePrices", target: "billing" });
-    }
-    return ids;
-  });
+  if (failures.length > 0) throw new UserError([...failures, "The rest of the file was applied."].join("\n"));
+  return ids;
+}
 
 /** `path`: "ORGANIZATION/PROJECT/SERVICE-ACCOUNT". */
 export async function findAccount(db: Database, path: string): Promise<Pick<Principal, "id" | "projectId"> | undefined> {

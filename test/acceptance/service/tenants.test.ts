@@ -6,7 +6,7 @@ import { ownChange } from "../../../provider/service/fleet/own-change.js";
 import type { ProjectDeclaration } from "../../../provider/service/tenancy/declaration.js";
 import { callers, createKey } from "../../../provider/service/tenancy/keys.js";
 import { admitPerson } from "../../../provider/service/tenancy/members.js";
-import { declare } from "../../../provider/service/tenancy/operator.js";
+import { createAccountKey, declare } from "../../../provider/service/tenancy/operator.js";
 import { eksClient, newCluster, newGroup, until } from "../../support/service/client.js";
 import { inCloud, type Lab, type ServiceProcess, startLab } from "../../support/service/lab.js";
 import { reviewer } from "../../support/service/token-review.js";
@@ -320,5 +320,36 @@ describe("shares", () => {
       return requests;
     });
     expect(new Set((await Promise.all(waiting)).map(({ status }) => status))).toEqual(new Set([200]));
+  });
+});
+
+describe.concurrent("serve apply", () => {
+  const project = { ...inCloud, zones: ["a"] };
+
+  it("revokes the keys of a tenant's account when it adds a role beyond the project", async () => {
+    const { admin } = await tenant("colliding");
+    await admin.v1.call("PUT /projects/web/service-accounts/fleet", { role: "viewer" });
+    const { id, secret } = await admin.v1.call("POST /projects/web/service-accounts/fleet/keys");
+    const web = { ...project, service_accounts: { fleet: { role: "viewer", other_roles: ["operator"] } } } as const;
+    const apply = () => declare(lab.db, lab.vault, { organizations: { colliding: { projects: { web } } } }, {});
+    await apply();
+    expect((await v1Client(service.url, { id: String(id), secret: String(secret) }).attempt("GET /fleet/shards")).status).toBe(401);
+    const own = await createAccountKey(lab.db, lab.vault, "colliding/web/fleet");
+    await apply();
+    expect((await v1Client(service.url, own).attempt("GET /fleet/shards")).status).toBe(200);
+  });
+
+  it("applies the other organizations when one conflicts with the file", async () => {
+    const withIssuer = (url: string) => ({
+      projects: {},
+      issuer_hosts: [{ origin: "https://sso.invalid" }],
+      issuers: { staff: { url, client_id: "c" } },
+    });
+    await declare(lab.db, lab.vault, { organizations: { conflicting: withIssuer("https://sso.invalid/a") } }, {});
+    const organizations = { conflicting: withIssuer("https://sso.invalid/b"), following: { projects: { unharmed: project } } };
+    await expect(declare(lab.db, lab.vault, { organizations }, {})).rejects.toThrow(
+      "Organization conflicting was not changed: The issuer staff",
+    );
+    expect(await lab.db.selectFrom("projects").select("id").where("name", "=", "unharmed").execute()).toHaveLength(1);
   });
 });
