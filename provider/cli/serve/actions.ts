@@ -96,7 +96,7 @@ async function withStore(flags: FlagValues, io: Io, work: (store: OpenStore) => 
 async function migrate(flags: FlagValues, io: Io): Promise<void> {
   const url = externalUrl(flags, io);
   if (url === undefined) return withStore(flags, io, async () => io.say("The embedded database is up to date."));
-  const db = openDatabase(url);
+  const db = openDatabase(url, { queryMs: 0 });
   const done = await migrateAll(db, url).finally(() => db.destroy());
   io.say(done.length === 0 ? "The database is up to date." : `Applied ${done.join(", ")}.`);
 }

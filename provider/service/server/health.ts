@@ -48,7 +48,8 @@ export function healthRoutes(db: Database, { registry }: Metrics): Hono<{ Bindin
   const app = new Hono<{ Bindings: HttpBindings }>();
   app.get("/livez", (http) => http.text("ok\n"));
   app.get("/readyz", (http) =>
-    sql`select 1`.execute(db).then(
+    // It changes nothing, but fails on a server that has become read-only.
+    sql`update shards set capacity = capacity where false`.execute(db).then(
       () => http.text("ok\n"),
       () => http.text("PostgreSQL is not available\n", 503),
     ),

@@ -38,8 +38,8 @@ function ownKeyFile(folder: string, create: boolean): string {
 export async function openStore(location: StoreLocation, stalledMs?: number): Promise<OpenStore> {
   const embedded = "url" in location ? null : await startEmbedded(location);
   const databaseUrl = "url" in location ? location.url : String(embedded?.url);
-  const db = openDatabase(databaseUrl, stalledMs);
-  const reviews = openDatabase(databaseUrl, stalledMs, 3);
+  const db = openDatabase(databaseUrl, { stalledMs });
+  const reviews = openDatabase(databaseUrl, { stalledMs, connections: 3 });
   const close = async (always = false): Promise<void> => {
     await Promise.all([db.destroy(), reviews.destroy()]);
     if (always || embedded?.started) await embedded?.stop();

@@ -11,24 +11,38 @@ export type Database = Kysely<Tables>;
 
 class DatabaseUnavailable extends Error {}
 
+/** Connection failures, exhausted resources, shutdowns and time limits, a stalled transaction, and a server that became read-only. */
+const unavailableCodes = /^(08|53|57|25P03|25006)/;
+
 /** The driver reports a lost connection as a plain Error without a code, so the connection's own state must tell. */
 function classified(client: pg.PoolClient, lost: WeakSet<object>) {
   const query = client.query.bind(client) as (text: string, values: readonly unknown[]) => Promise<pg.QueryResult>;
   return {
     release: () => client.release(lost.has(client)),
-    query: (text: string, values: readonly unknown[]) =>
-      query(text, values).catch((cause: Error) => {
-        // Classes 08 and 57P: connection failures and shutdowns.
-        if (cause instanceof pg.DatabaseError && !/^(08|57P|25P03)/.test(cause.code ?? "")) throw cause;
+    async query(text: string, values: readonly unknown[]) {
+      // The rollback that follows an error would wait on a silent connection as long again.
+      if (lost.has(client)) throw new DatabaseUnavailable("PostgreSQL is not available: the connection was lost");
+      return query(text, values).catch((cause: Error) => {
+        if (cause instanceof pg.DatabaseError && !unavailableCodes.test(cause.code ?? "")) throw cause;
         lost.add(client);
         throw new DatabaseUnavailable(`PostgreSQL is not available: ${cause.message}`, { cause });
-      }),
+      });
+    },
   };
 }
 
-/** `url` is in libpq's form. `stalledMs`: how long a transaction may be idle. */
-export function openDatabase(url: string, stalledMs = 30_000, connections = 10): Database {
-  const pool = new FailoverPool(url, connections, stalledMs);
+export interface PoolOptions {
+  /** How long a transaction may be idle. @default 30000 */
+  readonly stalledMs?: number | undefined;
+  /** How long a statement may take, or 0 for no limit. @default 30000 */
+  readonly queryMs?: number;
+  /** @default 10 */
+  readonly connections?: number;
+}
+
+/** `url` is in libpq's form. */
+export function openDatabase(url: string, { stalledMs = 30_000, queryMs = 30_000, connections = 10 }: PoolOptions = {}): Database {
+  const pool = new FailoverPool(url, connections, stalledMs, queryMs);
   const lost = new WeakSet<object>();
   // Without listeners, a connection that PostgreSQL closes would end the process.
   pool.on("error", (_cause, client) => lost.add(client));

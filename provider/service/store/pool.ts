@@ -7,9 +7,9 @@ import { parseDatabaseUrl } from "./database-url.js";
 type Connected = (cause: Error | undefined, client: pg.PoolClient | undefined, release: (cause?: unknown) => void) => void;
 
 async function requirePrimary(client: pg.ClientBase): Promise<void> {
-  const { rows } = await client.query<{ readonly standby: boolean }>("select pg_is_in_recovery() as standby");
+  const { rows } = await client.query<{ readonly transaction_read_only: string }>("show transaction_read_only");
   // PostgreSQL's code for "cannot connect now", on which DBOS retries.
-  if (rows[0]?.standby) throw Object.assign(new Error("the server is a read-only standby"), { code: "57P03" });
+  if (rows[0]?.transaction_read_only === "on") throw Object.assign(new Error("the server is a read-only standby"), { code: "57P03" });
 }
 
 /** An attempt that only lacked TLS or a socket says least about what is wrong. */
@@ -18,8 +18,11 @@ const isTelling = ({ message }: Error): boolean => !/does not support SSL|ENOENT
 export class FailoverPool extends pg.Pool {
   private readonly attempts: readonly string[];
 
-  /** `stalledMs`: PostgreSQL ends a transaction that is idle for this long, so that a frozen process cannot keep its row locks. */
-  constructor(url: string, max: number, stalledMs: number) {
+  /**
+   * `stalledMs`: PostgreSQL ends a transaction that is idle for this long, so that a frozen process cannot keep its row locks.
+   * `queryMs`: the time limit of a statement, or 0 for none. The client's own limit is for a server that has gone silent.
+   */
+  constructor(url: string, max: number, stalledMs: number, queryMs = 0) {
     const { attempts } = parseDatabaseUrl(url);
     super({
       connectionString: attempts[0],
@@ -27,6 +30,7 @@ export class FailoverPool extends pg.Pool {
       connectionTimeoutMillis: 10_000,
       keepAlive: true,
       idle_in_transaction_session_timeout: stalledMs,
+      ...(queryMs > 0 ? { statement_timeout: queryMs, query_timeout: queryMs * 1.2 } : {}),
       application_name: "honest-paas",
       onConnect: requirePrimary,
     });
