@@ -67,6 +67,8 @@ export interface ConnectOptions {
   readonly issue: IssueClient;
   /** @default the provider's: group system:masters */
   readonly identity?: { readonly commonName: string; readonly organizations: readonly string[] };
+  /** A larger answer fails. @default no limit */
+  readonly maxBytes?: number;
 }
 
 /** The Date header has whole seconds and arrives with latency, so smaller differences are ignored. */
@@ -75,7 +77,7 @@ const metadataType = "application/json;as=PartialObjectMetadataList;g=meta.k8s.i
 const applyType = "application/apply-patch+yaml";
 
 export const connect = (access: Access, options: ConnectOptions): KubeClient =>
-  clientOver(createTransport({ access, issue: options.issue, identity: options.identity ?? providerIdentity }), access.endpoint);
+  clientOver(createTransport({ access, ...options, identity: options.identity ?? providerIdentity }), access.endpoint);
 
 export function clientOver(transport: Transport, endpoint: string): KubeClient {
   const discovered = new Map<string, Promise<Outcome<unknown>>>();

@@ -31,6 +31,7 @@ export interface TransportOptions {
   readonly access: Access;
   readonly issue: IssueClient;
   readonly identity: { readonly commonName: string; readonly organizations: readonly string[] };
+  readonly maxBytes?: number | undefined;
 }
 
 const renewAfterMs = (certificateMinutes * 60_000 * 2) / 3;
@@ -45,7 +46,7 @@ const throughProxy =
       .catch((cause: Error) => done(cause, null));
   };
 
-export function createTransport({ access, issue, identity }: TransportOptions): Transport {
+export function createTransport({ access, issue, identity, maxBytes = -1 }: TransportOptions): Transport {
   let current: { readonly pool: Promise<Pool>; readonly madeAt: number } | undefined;
 
   const open = async (): Promise<Pool> => {
@@ -57,7 +58,11 @@ export function createTransport({ access, issue, identity }: TransportOptions): 
     const name = access.server_name ? { servername: access.server_name } : {};
     const connect = { ca: access.ca_bundle, cert, key, timeout: connectMs, ...name };
     const url = new URL(access.endpoint);
-    return new Pool(url.origin, { connections: 8, connect: proxyFor(url) ? throughProxy(url, buildConnector(connect)) : connect });
+    return new Pool(url.origin, {
+      connections: 8,
+      maxResponseSize: maxBytes,
+      connect: proxyFor(url) ? throughProxy(url, buildConnector(connect)) : connect,
+    });
   };
   const pool = (): Promise<Pool> => {
     if (current && Date.now() - current.madeAt < renewAfterMs) return current.pool;

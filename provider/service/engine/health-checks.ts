@@ -1,6 +1,7 @@
 // The health check of every cluster in a runner group. It takes no lease, so it goes on during a run.
 import { isDeepStrictEqual } from "node:util";
 import { sql } from "kysely";
+import { systemClock } from "../../base/clock.js";
 import { messageOf } from "../../base/error-message.js";
 import type { Access } from "../../clients/kube/access.js";
 import { clusterAddress } from "../core/configuration.js";
@@ -24,6 +25,8 @@ export interface Schedules extends Planner {
 }
 
 const batchSize = 50;
+/** A check that takes longer goes on beside the next batch, so that clusters that do not answer delay no others. */
+const batchMs = 500;
 
 /** How soon a plan is repeated for a cluster that is unhealthy or was busy. */
 export const retrySeconds = ({ healthSeconds, driftSeconds }: Schedules): number => Math.min(driftSeconds, healthSeconds * 10);
@@ -37,9 +40,14 @@ export async function enroll({ db, shard, driftSeconds }: Schedules): Promise<vo
     on conflict do nothing`.execute(db);
 }
 
+interface Due {
+  readonly cluster_id: string;
+  readonly health_at: Date;
+}
+
 /** The runners of a group share the work: each claims clusters that are due. */
-async function claimDue({ db, shard }: Schedules, before: Date): Promise<readonly { cluster_id: string; health_at: Date }[]> {
-  const { rows } = await sql<{ cluster_id: string; health_at: Date }>`with due as materialized (
+async function claimDue({ db, shard }: Schedules, before: Date): Promise<readonly Due[]> {
+  const { rows } = await sql<Due>`with due as materialized (
       select k.cluster_id from checks k join clusters c on c.id = k.cluster_id
       where c.shard = ${shard} and c.detached_at is null and (k.health_at is null or k.health_at < ${before})
       order by k.health_at nulls first limit ${batchSize} for no key update of k skip locked)
@@ -107,6 +115,13 @@ export function healthChecks(schedules: Schedules): () => Promise<void> {
   const { db, log, shutdown, healthSeconds } = schedules;
   const known: Known = new Map();
   let forgetAt = 0;
+  const running = new Set<string>();
+  const start = ({ cluster_id: id, health_at: at }: Due): Promise<void> => {
+    running.add(id);
+    return check(schedules, known, id, at)
+      .catch((cause) => log("warn", "health check failed", { cluster_id: id, error: messageOf(cause) }))
+      .finally(() => running.delete(id));
+  };
   return async () => {
     // Drops the keys of clusters that were deleted or moved.
     if (Date.now() > forgetAt) {
@@ -116,12 +131,10 @@ export function healthChecks(schedules: Schedules): () => Promise<void> {
     await enroll(schedules);
     const due = secondsFromNow(pollSeconds(schedules) - healthSeconds).as("before");
     const { before } = await db.selectNoFrom(due).executeTakeFirstOrThrow();
-    for (let batch = await claimDue(schedules, before); batch.length > 0 && !shutdown.aborted; batch = await claimDue(schedules, before))
-      await Promise.all(
-        batch.map(({ cluster_id: id, health_at: at }) =>
-          check(schedules, known, id, at).catch((cause) => log("warn", "health check failed", { cluster_id: id, error: messageOf(cause) })),
-        ),
-      );
+    for (let batch = await claimDue(schedules, before); batch.length > 0 && !shutdown.aborted; batch = await claimDue(schedules, before)) {
+      const checks = Promise.all(batch.filter(({ cluster_id: id }) => !running.has(id)).map(start));
+      await Promise.race([checks, systemClock.sleep(batchMs, shutdown)]);
+    }
   };
 }
 

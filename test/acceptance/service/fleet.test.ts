@@ -48,6 +48,17 @@ describe.concurrent("checks", () => {
     expect(lab.cloudCalls("ailing")).toEqual(["create honest_cluster.this", "create honest_node_group.web"]);
   });
 
+  it("goes on checking the others while a cluster does not answer", async ({ onTestFinished }) => {
+    const { eks, path } = await lab.tenant("patient");
+    onTestFinished(lab.set("silent", "mute"));
+    await Promise.all([eks.cluster("mute"), eks.cluster("talking")]);
+    await until("its check has begun", async () => (await path("GET", "/clusters/mute/health")).checked_at !== null);
+    const checks = async () => Number(((await path("GET", "/clusters/talking/health")).days as { checks: number }[]).at(-1)?.checks ?? 0);
+    const before = await checks();
+    await until("two more checks", async () => (await checks()) >= before + 2);
+    expect((await path("GET", "/clusters/mute/health")).days).toEqual([]);
+  });
+
   it("recreates a lost machine, and only shows other drift", async () => {
     const { eks, path } = await lab.tenant("repair");
     await eks.cluster("repaired");

@@ -1,8 +1,11 @@
 // A fake of a cluster's Kubernetes API for the health checks. It has the nodes that the fake Terraform created, and obeys the control folder:
 //   down/WORD  makes the API of each cluster unreachable whose name or version contains WORD
+//   silent/WORD  makes it answer only when the control is removed
 //   not-ready/WORD, lost/WORD  make the first node of a matching resource NotReady
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { systemClock } from "../../../provider/base/clock.js";
 import type { Json } from "../../../provider/base/json.js";
 import type { Probe } from "../../../provider/service/fleet/probe.js";
 
@@ -22,9 +25,10 @@ export const fakeAccess = (cluster: string, state: ReadonlyMap<string, Json>): F
 
 export const fakeProbe =
   (folder: string): Probe =>
-  async (access) => {
+  async (access, _hosted, signal) => {
     const { cluster, resources } = access as unknown as FakeAccess;
     const has = (control: string, text: string): boolean => readdirSync(join(folder, control)).some((word) => text.includes(word));
+    while (has("silent", cluster) && !signal.aborted) await systemClock.sleep(20, signal);
     if (has("down", `${cluster} ${versionIn(resources["honest_cluster.this"])}`)) return { reachable: false, reason: "connection refused" };
     const nodes = Object.entries(resources).flatMap(([address, text]) => {
       const [type, name = ""] = address.split(".");

@@ -15,7 +15,7 @@ import type { Run } from "../../../provider/service/run/port.js";
 import { fakeNetworkRun } from "./fake-network.js";
 import { fakeAccess, versionIn } from "./fake-probe.js";
 
-export const controls = ["hold", "fail", "pending", "lost", "drift", "down", "not-ready"] as const;
+export const controls = ["hold", "fail", "pending", "lost", "drift", "down", "silent", "not-ready"] as const;
 /** In every state and checkpoint, as a private key would be. */
 export const stateCanary = "canary-in-the-state";
 
