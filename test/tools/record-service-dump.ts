@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { findAccount } from "../../provider/service/tenancy/operator.js";
 import { eksClient, newGroup } from "../support/service/client.js";
-import { keptKey, keptKeyFile } from "../support/service/kept.js";
+import { keptDeveloperKey, keptKey, keptKeyFile, keptSecret } from "../support/service/kept.js";
 import { startLab } from "../support/service/lab.js";
 
 const [file] = process.argv.slice(2);
@@ -10,18 +10,20 @@ if (!file) throw new Error("Give the file to write, which must not exist.");
 const lab = await startLab();
 try {
   const { id } = await lab.project("acme/web");
-  const admin = await findAccount(lab.db, "acme/web/admin");
-  const secret = (await lab.vault.cipher(lab.db, id)).encrypt(`access_keys/${keptKey.id}/${admin?.id}`, keptKey.secret);
   await lab.db.deleteFrom("access_keys").execute();
-  await lab.db
-    .insertInto("access_keys")
-    .values({ id: keptKey.id, principal_id: String(admin?.id), secret, expires_at: null })
-    .execute();
+  for (const [name, key] of Object.entries({ admin: keptKey, developer: keptDeveloperKey })) {
+    const owner = String((await findAccount(lab.db, `acme/web/${name}`))?.id);
+    const secret = (await lab.vault.cipher(lab.db, id)).encrypt(`access_keys/${key.id}/${owner}`, key.secret);
+    await lab.db.insertInto("access_keys").values({ id: key.id, principal_id: owner, secret, expires_at: null }).execute();
+  }
   const api = await lab.start("--role", "api");
   const runner = await lab.start("--role", "runner");
-  const eks = eksClient(api.url, keptKey);
+  const eks = eksClient(api.url, keptDeveloperKey);
   await eks.cluster("kept", { tags: { team: "web" } });
   await eks.group("kept", "workers");
+  const addon = { clusterName: "kept", addonName: "velero" };
+  await eksClient(api.url, keptKey).call("CreateAddon", { ...addon, configurationValues: `target: { passphrase: ${keptSecret} }` });
+  await eks.reaches("ACTIVE", "DescribeAddon", addon);
   await runner.end();
   await eks.call("CreateNodegroup", newGroup("kept", "queued"));
   writeFileSync(lab.keyFile, `${keptKeyFile}${readFileSync(lab.keyFile, "utf8")}`);

@@ -2,11 +2,13 @@
 
 import { once } from "node:events";
 import { join, resolve } from "node:path";
+import { wordProblem } from "../../../constructs/spec/problem.js";
 import { tryLock } from "../../base/lock.js";
 import { identityOf } from "../../base/process-identity.js";
 import { shellWord } from "../../base/shell.js";
 import { UserError } from "../../base/user-error.js";
 import { readYamlFile } from "../../base/yaml/read.js";
+import { SpecProblems } from "../../service/clusters/validate.js";
 import { Refusal } from "../../service/core/errors.js";
 import { jsonLog } from "../../service/core/log.js";
 import { keyLines, profileName, type Welcome, welcome } from "../../service/server/first-start.js";
@@ -23,8 +25,10 @@ import { fleetActions } from "./fleet-actions.js";
 import { installPostgres, prepareLocalCloud, prepareRun } from "./host.js";
 import { externalUrl, required, serveSettings, storeLocation } from "./settings.js";
 
-export const expectedMessage = (cause: unknown): string | undefined =>
-  cause instanceof UserError || cause instanceof Refusal || isUnavailable(cause) ? cause.message : undefined;
+export function expectedMessage(cause: unknown): string | undefined {
+  if (cause instanceof SpecProblems) return cause.problems.map(wordProblem).join("\n");
+  return cause instanceof UserError || cause instanceof Refusal || isUnavailable(cause) ? cause.message : undefined;
+}
 
 function lockFolder(folder: string): () => void {
   const attempt = tryLock(join(folder, "serve.lock"), identityOf(process.pid), 0o600);

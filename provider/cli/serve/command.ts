@@ -76,7 +76,7 @@ export const serveCommands: readonly Command[] = [
   {
     name: "serve apply",
     summary: "Create or update the service's shards, organizations, projects and service accounts from a file.",
-    details: ["It deletes nothing but role bindings. Existing clusters keep the settings that they were created with."],
+    details: ["It deletes nothing but role bindings. Existing clusters keep their settings until serve rollout start --settings."],
     flags: [{ name: "file", value: "FILE", help: "The declaration, in YAML or JSON. Required." }, ...storeFlags],
     run: lazily("apply"),
   },

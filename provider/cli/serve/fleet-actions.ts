@@ -4,6 +4,7 @@ import { dirname, join, resolve } from "node:path";
 import { systemClock } from "../../base/clock.js";
 import { UserError } from "../../base/user-error.js";
 import { detachCluster, type Export, exportCluster, unfinishedPart } from "../../service/fleet/leave.js";
+import { clusterAt } from "../../service/fleet/operations.js";
 import { findSnapshot, ownChange } from "../../service/fleet/own-change.js";
 import { findRollout, policyBounds, type Steering, startRollout, steerRollout } from "../../service/fleet/rollouts.js";
 import { acceptRelease, moveClusters } from "../../service/fleet/runner-groups.js";
@@ -12,9 +13,8 @@ import type { Store } from "../../service/server/start.js";
 import { audit } from "../../service/store/audit.js";
 import type { Database } from "../../service/store/database.js";
 import { durationIn, type FlagValues, first, has, type Io, wholeNumber } from "../command.js";
+import { actor, clusterActions } from "./cluster-actions.js";
 import { required } from "./settings.js";
-
-const actor = "operator";
 
 function table(rows: readonly (readonly unknown[])[]): string {
   const cells = rows.map((row) => row.map(String));
@@ -26,10 +26,10 @@ function table(rows: readonly (readonly unknown[])[]): string {
 /** A tenant can write parts of a message, such as a Node's name. */
 const oneLine = (text: string): string => text.replace(/\p{Cc}+/gu, " ");
 
-function rolloutText({ id, version, status, message, waves, problems }: Awaited<ReturnType<typeof rolloutView>>): string {
+function rolloutText({ id, version, settings, status, message, waves, problems }: Awaited<ReturnType<typeof rolloutView>>): string {
   const rows = waves.map(({ shard, stage, clusters, updated, updating, failed }) => [shard, stage, clusters, updated, updating, failed]);
   return [
-    `Rollout ${id} of ${version ?? "the release"} is ${status}. ${message}\n`,
+    `Rollout ${id} of ${version ?? (settings ? "the settings" : "the release")} is ${status}. ${message}\n`,
     table([["SHARD", "WAVE", "CLUSTERS", "UPDATED", "UPDATING", "FAILED"], ...rows]),
     ...problems.map((one) => `${one.state} ${one.cluster}: ${oneLine(one.message)}\n`),
   ].join("");
@@ -73,22 +73,6 @@ const steer =
     await show(db, id, io);
   };
 
-async function clusterAt(db: Database, path: string): Promise<string> {
-  const [organization = "", project = "", ...name] = path.split("/");
-  const found = await db
-    .selectFrom("resources as r")
-    .innerJoin("projects as p", "p.id", "r.project_id")
-    .innerJoin("organizations as o", "o.id", "p.organization_id")
-    .select("r.id")
-    .where("o.name", "=", organization)
-    .where("p.name", "=", project)
-    .where("r.kind", "=", "cluster")
-    .where("r.name", "=", name.join("/"))
-    .executeTakeFirst();
-  if (!found) throw new UserError(`There is no cluster "${path}". Give ORGANIZATION/PROJECT/NAME, such as default/local/demo.`);
-  return found.id;
-}
-
 const leave =
   (operation: "ExportCluster" | "DetachCluster") =>
   async ({ db, vault }: Store, flags: FlagValues, io: Io): Promise<void> => {
@@ -123,10 +107,11 @@ const leave =
 export const fleetActions = {
   status,
   async startRollout({ db }, flags, io) {
-    if (has(flags, "version") === has(flags, "release"))
-      throw new UserError("Give either --version with a Kubernetes patch, or --release.");
+    if (["version", "release", "settings"].filter((name) => has(flags, name)).length !== 1)
+      throw new UserError("Give either --version with a Kubernetes patch, or --release, or --settings.");
     const id = await startRollout(db, actor, {
       version: first(flags, "version")?.trim().replace(/^v/, "") ?? null,
+      settings: has(flags, "settings"),
       shards: flags.shard,
       soak: durationIn("s", flags, "soak", policyBounds.soak),
       parallel: wholeNumber(flags, "max-parallel", policyBounds.parallel),
@@ -147,6 +132,7 @@ export const fleetActions = {
     const count = wholeNumber(flags, "count", { min: 1, max: 500, otherwise: 500 });
     io.say(`Clusters moved: ${await moveClusters(db, actor, required(flags, "from"), required(flags, "to"), count)}.`);
   },
+  ...clusterActions,
   exportCluster: leave("ExportCluster"),
   detachCluster: leave("DetachCluster"),
 } satisfies Record<string, (store: Store, flags: FlagValues, io: Io) => Promise<void>>;

@@ -3,8 +3,9 @@ import type { Command, Flag } from "../command.js";
 import type { fleetActions } from "./fleet-actions.js";
 
 const id: Flag = { name: "id", value: "ID", help: "The rollout, as honest-paas serve status lists it. Required." };
+const cluster: Flag = { name: "cluster", value: "ORG/PROJECT/NAME", help: "The cluster. Required." };
 const leaving: readonly Flag[] = [
-  { name: "cluster", value: "ORG/PROJECT/NAME", help: "The cluster. Required." },
+  cluster,
   { name: "out", value: "FOLDER", help: "A new or empty folder. The state in it holds private keys. Required." },
 ];
 
@@ -22,6 +23,10 @@ export const fleetCommands: readonly (Omit<Command, "run"> & { readonly action: 
     flags: [
       { name: "version", value: "PATCH", help: "A Kubernetes patch, for the clusters of its minor version that follow a release channel." },
       { name: "release", help: "Instead, apply each shard's release of honest-paas to all its clusters, which updates their node agents." },
+      {
+        name: "settings",
+        help: "Instead, apply the projects' current settings, such as images and credentials, to the clusters that differ.",
+      },
       { name: "shard", value: "NAME", many: true, help: "A shard that goes first. The others follow by name." },
       { name: "soak", value: "DURATION", help: "How long each wave is watched before the next. Default 10m." },
       { name: "max-parallel", value: "N", help: "How many clusters are updated at once. Default 4." },
@@ -55,6 +60,32 @@ export const fleetCommands: readonly (Omit<Command, "run"> & { readonly action: 
       { name: "count", value: "N", help: "At most this many. Default: as many as fit." },
     ],
     action: "moveClusters",
+  },
+  {
+    name: "serve cluster configure",
+    summary: "Change any setting of one cluster or its node groups, also to rotate keys or restore a snapshot.",
+    details: ["See docs/service/fleet.md."],
+    flags: [
+      cluster,
+      { name: "file", value: "FILE", help: "YAML or JSON with merge patches under cluster and node_groups.NAME. Required." },
+    ],
+    action: "configureCluster",
+  },
+  {
+    name: "serve cluster refresh",
+    summary: "Apply its project's current settings to one cluster and its node groups, at once.",
+    flags: [cluster],
+    action: "refreshCluster",
+  },
+  {
+    name: "serve cluster delete",
+    summary: "Delete a cluster with its node groups, despite its deletion protection.",
+    flags: [
+      cluster,
+      { name: "confirm", value: "NAME", help: "The cluster's name once more. Required." },
+      { name: "force", help: "Drain no node, as for a cluster whose API is lost." },
+    ],
+    action: "removeCluster",
   },
   {
     name: "serve export",

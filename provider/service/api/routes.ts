@@ -1,4 +1,5 @@
 // Every route of /api/v1. A fixed path comes before one with a parameter in its place.
+
 import { clusterRoutes } from "./clusters/clusters.js";
 import { detailRoutes } from "./clusters/details.js";
 import { partRoutes } from "./clusters/parts.js";
@@ -7,6 +8,7 @@ import { progressRoutes } from "./clusters/progress.js";
 import { projectRoutes } from "./clusters/project.js";
 import { clusterFleetRoutes } from "./fleet/clusters.js";
 import { fleetRoutes } from "./fleet/fleet.js";
+import { operationRoutes } from "./fleet/operations.js";
 import { accountRoutes } from "./tenancy/accounts.js";
 import { auditRoutes } from "./tenancy/audit.js";
 import { billingRoutes } from "./tenancy/billing.js";
@@ -30,4 +32,5 @@ export const routes = [
   ...auditRoutes,
   ...clusterFleetRoutes,
   ...fleetRoutes,
+  ...operationRoutes,
 ] as const;

@@ -153,7 +153,8 @@ export class Change extends Scope {
 
   /** Starts an update. One that changes nothing for Terraform succeeds at once, unless `force` is set. */
   async revise(resource: Resource, wanted: Config, { type, params }: UpdateRequest, force = false): Promise<Update> {
-    requireIdle(resource);
+    // The operator must be able to correct an update that is held back.
+    if (!this.unbounded || resource.status !== "UPDATING") requireIdle(resource);
     const config = this.admitted(resource.kind, resource.config.spec, wanted);
     checkComposed(config.spec, "spec", resource.config.spec);
     const same = !force && isDeepStrictEqual(JSON.parse(JSON.stringify(config.spec)), (resource.applied ?? resource.config).spec);

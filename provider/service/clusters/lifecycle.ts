@@ -1,7 +1,7 @@
 // The rules for clusters and node groups that hold in every API.
 
 import { defaultVersion, latestOf, supportedVersions, upgradeProblem } from "../../../constructs/spec/version.js";
-import { defaultEndpoint, everywhere, withEndpoint } from "../core/endpoint.js";
+import { defaultEndpoint, recordedEndpoint, withEndpoint } from "../core/endpoint.js";
 import { invalid, Refusal } from "../core/errors.js";
 import { merged } from "../core/json.js";
 import { isDetached } from "../core/maintenance.js";
@@ -30,7 +30,6 @@ export function resolveVersion(wanted: string = defaultVersion): string {
 /** A new cluster, before its request is applied. */
 export function clusterDefaults(settings: ProjectSettings, version?: string): Config {
   const ranges = defaultEndpoint(settings);
-  const open = ranges.length > 0;
   const spec = { version: resolveVersion(version) };
   return {
     spec: isLocal(settings.cluster) ? spec : withEndpoint(spec, ranges),
@@ -38,12 +37,7 @@ export function clusterDefaults(settings: ProjectSettings, version?: string): Co
       authenticationMode: "API",
       supportType: "STANDARD",
       deletionProtection: false,
-      resourcesVpcConfig: {
-        subnetIds: [],
-        endpointPublicAccess: open,
-        endpointPrivateAccess: !open,
-        publicAccessCidrs: open ? ranges : [everywhere],
-      },
+      resourcesVpcConfig: { subnetIds: [], endpointPrivateAccess: ranges.length === 0, ...recordedEndpoint(ranges) },
     },
   };
 }

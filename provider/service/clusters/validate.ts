@@ -23,3 +23,13 @@ export function validateCluster(cluster: Resource, parts: readonly Resource[]): 
   if (problems) throw new SpecProblems(problems.map((one) => (one.path[0] === "node_groups" ? { ...one, path: one.path.slice(2) } : one)));
   return spec;
 }
+
+/** null if this release no longer accepts the spec, which must not hide the cluster. */
+export function parsedOrNull(cluster: Resource, parts: readonly Resource[]): ClusterSpec | null {
+  try {
+    return validateCluster(cluster, parts);
+  } catch (cause) {
+    if (cause instanceof SpecProblems) return null;
+    throw cause;
+  }
+}

@@ -64,6 +64,12 @@ function requiredProviders(cluster: Resource): Json {
   };
 }
 
+const terraformBlock = (cluster: Resource): string =>
+  `terraform {\n${hclBlock("required_providers", requiredProviders(cluster), { indent: "  " })}}\n`;
+
+/** Without resources, because Terraform validates them also for a destroy, and a later release may no longer accept the spec. */
+export const renderDestroy = (cluster: Resource): string => `${terraformBlock(cluster)}\n${hclBlock("locals", { name: cluster.slug })}`;
+
 /** The text of main.tf. `parts` are the ones that should exist. It names no backend. */
 export function renderConfiguration(cluster: Resource, parts: readonly Resource[]): string {
   const handle = new Expression(`${clusterAddress}.handle`);
@@ -71,7 +77,7 @@ export function renderConfiguration(cluster: Resource, parts: readonly Resource[
   const hosted = managementClusterOf(cluster.config.spec) !== undefined;
   const afterGroups = groups.length > 0 ? groups.map((group) => new Expression(String(addressOf(group)))) : null;
   return [
-    `terraform {\n${hclBlock("required_providers", requiredProviders(cluster), { indent: "  " })}}\n`,
+    terraformBlock(cluster),
     ...(hosted ? [hclBlock(`variable "${handleVariable}"`, { type: new Expression("string"), sensitive: true })] : []),
     hclBlock(
       'resource "honest_cluster" "this"',

@@ -16,6 +16,12 @@ export function endpointOf(spec: Json): readonly string[] {
 export const withEndpoint = (spec: Json, ranges: readonly string[]): Json =>
   merged(spec, { vpc_config: { endpoint_public_access: ranges.length > 0, public_access_cidrs: ranges } });
 
+/** As the EKS API describes it. */
+export const recordedEndpoint = (ranges: readonly string[]): Json => ({
+  endpointPublicAccess: ranges.length > 0,
+  publicAccessCidrs: ranges.length > 0 ? ranges : [everywhere],
+});
+
 /** The endpoint of a cluster whose request names none. */
 export const defaultEndpoint = ({ cluster }: ProjectSettings): readonly string[] => (isLocal(cluster) ? [everywhere] : endpointOf(cluster));
 

@@ -1,5 +1,5 @@
 // The decisions of one reconcile pass: what to run, and what its result means for each resource.
-import { addressOf, clusterAddress, hasWorkers, renderConfiguration } from "./configuration.js";
+import { addressOf, clusterAddress, hasWorkers, renderConfiguration, renderDestroy } from "./configuration.js";
 import { type Issue, isPending, type Outputs, type PlannedChange, type Resource } from "./model.js";
 import { outputsOf, type StateEntry } from "./state.js";
 
@@ -14,6 +14,8 @@ export interface Job {
   readonly targets: readonly string[] | null;
   /** The only addresses that the plan may delete. */
   readonly deletions: readonly string[];
+  /** The nodes that are deleted without a drain, as in HONEST_PAAS_LOST. @default none */
+  readonly lost?: string;
   /** Stops after the plan. @default false */
   readonly planOnly?: boolean;
   /** The plan that a person reviewed. The job is refused if it would create, replace or delete anything else. */
@@ -54,7 +56,13 @@ const addresses = (resources: readonly Resource[]): string[] => [...new Set(reso
 /** Applies everything that is wanted by now, so requests that arrive during a run share the next one. */
 export function jobOf({ cluster, parts }: Snapshot): Job {
   if (isDeleting(cluster))
-    return { configuration: renderConfiguration(cluster, []), destroy: true, targets: null, deletions: addresses([cluster, ...parts]) };
+    return {
+      configuration: renderDestroy(cluster),
+      destroy: true,
+      targets: null,
+      deletions: addresses([cluster, ...parts]),
+      ...(cluster.config.recorded.forced === true ? { lost: `${cluster.slug}*` } : {}),
+    };
   const included = parts.filter((part) => !part.excluded);
   return {
     configuration: renderConfiguration(cluster, wanted(parts)),

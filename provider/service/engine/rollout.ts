@@ -19,7 +19,7 @@ type MemberRow = Selectable<Tables["rollout_clusters"]>;
 const memberOf = (tx: Database, { rollout_id, cluster_id }: Pick<MemberRow, "rollout_id" | "cluster_id">) =>
   tx.updateTable("rollout_clusters").where("rollout_id", "=", rollout_id).where("cluster_id", "=", cluster_id);
 
-const startMember = (tx: Database, { version }: RolloutRow, member: MemberRow, now: number) =>
+const startMember = (tx: Database, rollout: RolloutRow, member: MemberRow, now: number) =>
   ownChange(tx, member.cluster_id, "PatchCluster", async (change, snapshot) => {
     const row = memberOf(tx, member);
     // The tenant may have moved the window since the rollout began.
@@ -28,7 +28,7 @@ const startMember = (tx: Database, { version }: RolloutRow, member: MemberRow, n
     const others = tx.selectFrom("rollout_clusters").select("position").where("cluster_id", "=", member.cluster_id);
     if (await others.where("state", "=", "updating").executeTakeFirst())
       return row.set({ state: "skipped", message: "Another rollout is updating it." }).execute();
-    return row.set({ ...(await startPatch(change, snapshot, version, member.attempts > 0)), attempts: member.attempts + 1 }).execute();
+    return row.set({ ...(await startPatch(change, snapshot, rollout, member.attempts > 0)), attempts: member.attempts + 1 }).execute();
   });
 
 function describe(step: RolloutStep): string {

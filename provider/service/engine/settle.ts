@@ -1,16 +1,29 @@
 // Records the verdict of a run in a resource and its updates. A request may have arrived during the run, so only the generation that
 // the run saw is settled.
+
 import { sql } from "kysely";
 import type { Config, Resource, Status } from "../core/model.js";
+import { valueAt, withValue } from "../core/paths.js";
 import type { Verdict } from "../core/reconcile.js";
 import type { Database } from "../store/database.js";
 
 type Final = Exclude<Verdict, { kind: "waiting" }>;
 
-/** A failed change is withdrawn. A version that some machines may already run stays, because Kubernetes cannot be downgraded. */
+/** The provider refuses to take these back once some machines may have them. */
+const forwardOnly = [
+  "version",
+  "restore",
+  "certificates.rotation",
+  "certificates.service_account_rotation",
+  "encryption_config",
+  "control_plane.etcd_volume.size_gib",
+].map((field) => field.split("."));
+
+/** A failed change is withdrawn, as far as it can be. */
 function afterFailure({ config, applied }: Resource, partly: boolean): Config {
   if (applied === null) return config;
-  return partly && config.spec.version !== undefined ? { ...applied, spec: { ...applied.spec, version: config.spec.version } } : applied;
+  const kept = partly ? forwardOnly.filter((path) => valueAt(config.spec, path) !== undefined) : [];
+  return { ...applied, spec: kept.reduce((spec, path) => withValue(spec, path, valueAt(config.spec, path)), applied.spec) };
 }
 
 function statusAfter({ status, applied }: Resource, verdict: Final): Status {

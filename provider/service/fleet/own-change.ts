@@ -22,6 +22,7 @@ export async function ownChange<T>(
   clusterId: string,
   operation: string,
   work: (change: Change, snapshot: Snapshot) => Promise<T>,
+  actor = serviceActor,
 ): Promise<T | undefined> {
   await tx.selectFrom("clusters").select("id").where("id", "=", clusterId).forNoKeyUpdate().execute();
   const snapshot = await findSnapshot(tx, clusterId);
@@ -34,7 +35,7 @@ export async function ownChange<T>(
   const result = await work(change, snapshot);
   if (change.touched.size > 0) {
     await enqueueReconcile(tx, clusterId);
-    await audit(tx, { projectId, actor: serviceActor, operation, target: name });
+    await audit(tx, { projectId, actor, operation, target: name });
   }
   return result;
 }

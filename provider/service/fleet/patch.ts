@@ -1,9 +1,12 @@
 // One cluster's part in a rollout: the control plane, then the node groups. A tenant sees each step as an ordinary update.
+import { wordProblem } from "../../../constructs/spec/problem.js";
 import type { Change } from "../clusters/change.js";
+import { SpecProblems } from "../clusters/validate.js";
 import { issuesOf, isUnhealthy } from "../core/health.js";
 import { followsChannel, isDetached, isIdle, needsPatch, withMachines } from "../core/maintenance.js";
 import { type Config, objectAt, type Resource } from "../core/model.js";
 import type { Snapshot } from "../core/reconcile.js";
+import { settingsRevisions, startRevisions } from "./operations.js";
 
 export interface Progress {
   readonly state: "updating" | "updated" | "failed" | "skipped";
@@ -28,16 +31,46 @@ async function patch(change: Change, resource: Resource, version: string | null,
   await change.revise(resource, { spec: { ...spec, version: wanted }, recorded }, { type: "VersionUpdate", params }, true);
 }
 
+export const settingsTrack = "settings";
+
+/** What a rollout applies: a Kubernetes patch, the projects' settings, or else the release. */
+export interface Goal {
+  readonly version: string | null;
+  readonly track: string;
+}
+
+/** `recorded`: that of the cluster during the rollout. The cluster is always updated, because only that renders its window. */
+async function startSettings(change: Change, snapshot: Snapshot, recorded: Config["recorded"]): Promise<Progress> {
+  const { cluster } = snapshot;
+  const revisions = settingsRevisions(change.project.settings, snapshot);
+  const { spec } = revisions.find(({ resource }) => resource === cluster)?.config ?? cluster.config;
+  const ofGroups = revisions.filter(({ resource }) => resource !== cluster);
+  try {
+    await startRevisions(change, snapshot, [{ resource: cluster, config: { spec, recorded } }, ...ofGroups]);
+    return updating;
+  } catch (cause) {
+    if (!(cause instanceof SpecProblems)) throw cause;
+    return skipped(`It cannot take the project's settings: ${cause.problems.map(wordProblem).join("; ")}`);
+  }
+}
+
 /** `retry`: the operator resumed the rollout after it failed on this cluster. */
-export async function startPatch(change: Change, { cluster, parts }: Snapshot, version: string | null, retry: boolean): Promise<Progress> {
+export async function startPatch(
+  change: Change,
+  { cluster, parts }: Snapshot,
+  { version, track }: Goal,
+  retry: boolean,
+): Promise<Progress> {
   const groups = withMachines(parts);
   const all = [cluster, ...groups];
   if (!takesPart(cluster, groups, retry ? null : version)) return skipped("It no longer needs this rollout.");
   if (!isIdle(all)) return skipped("Another change is in progress.");
   // Its failure would say nothing about the rollout.
   if (!retry && all.some((one) => hasFailed(one) || isUnhealthy(one))) return skipped("It is not healthy.");
-  const windowed = version !== null && objectAt(cluster.config.spec, "upgrade_policy").maintenance_window !== undefined;
+  const windowed =
+    (version !== null || track === settingsTrack) && objectAt(cluster.config.spec, "upgrade_policy").maintenance_window !== undefined;
   const config = { ...cluster.config, recorded: { ...cluster.config.recorded, ...(windowed ? { patching: true } : {}) } };
+  if (track === settingsTrack) return startSettings(change, { cluster, parts }, config.recorded);
   if (hasFailed(cluster) || (version !== null && needsPatch(cluster, version))) await patch(change, cluster, version, config);
   else await change.rerun(cluster, { config: JSON.stringify(config) });
   for (const group of groups.filter(hasFailed)) await patch(change, group, null);

@@ -11,13 +11,16 @@ import { audit } from "../store/audit.js";
 import type { Database } from "../store/database.js";
 import { enqueueWork, rolloutWorkflow } from "../store/queue.js";
 import type { Tables } from "../store/schema.js";
-import { takesPart } from "./patch.js";
+import { settingsRevisions } from "./operations.js";
+import { settingsTrack, takesPart } from "./patch.js";
 
 export type RolloutRow = Selectable<Tables["rollouts"]>;
 
 export interface RolloutRequest {
   /** A Kubernetes patch. null applies each runner group's release of honest-paas to its clusters. */
   readonly version: string | null;
+  /** Without a version: applies the projects' current settings instead. @default false */
+  readonly settings?: boolean | undefined;
   /** These go first, the canary runner group at their head. The others follow by name. */
   readonly shards?: readonly string[] | undefined;
   /** In seconds. */
@@ -82,6 +85,16 @@ async function groupOrder(tx: Database, first: readonly string[]): Promise<strin
   return [...new Set([...first, ...names])];
 }
 
+async function withOtherSettings(tx: Database, all: readonly FleetCluster[]): Promise<readonly FleetCluster[]> {
+  const projects = new Map(
+    (await tx.selectFrom("projects").select(["id", "settings"]).execute()).map(({ id, settings }) => [id, settings]),
+  );
+  return all.filter(({ cluster, groups: parts }) => {
+    const settings = projects.get(cluster.project_id);
+    return settings !== undefined && settingsRevisions(settings, { cluster, parts }).length > 0;
+  });
+}
+
 /** Returns its id. */
 export const startRollout = (db: Database, actor: string, request: RolloutRequest): Promise<string> =>
   db.transaction().execute(async (tx) => {
@@ -89,12 +102,18 @@ export const startRollout = (db: Database, actor: string, request: RolloutReques
     if (version !== null && !isSupported(version))
       throw invalid("version", `got ${JSON.stringify(version.slice(0, 40))}. Allowed: ${supportedVersionsText}.`);
     const id = randomUUID();
-    const track = version === null ? "release" : minorOf(version);
+    if (version !== null && request.settings) throw invalid("settings", "cannot be combined with a version. Start two rollouts.");
+    const track = version === null ? (request.settings ? settingsTrack : "release") : minorOf(version);
     const order = await groupOrder(tx, first);
-    const members = (await fleetClusters(tx)).filter(({ cluster, groups }) => takesPart(cluster, groups, version));
+    const eligible = (await fleetClusters(tx)).filter(({ cluster, groups }) => takesPart(cluster, groups, version));
+    const members = request.settings ? await withOtherSettings(tx, eligible) : eligible;
     const shards = order.filter((name) => members.some(({ cluster }) => cluster.shard === name));
     if (shards[0] === undefined) {
-      const which = version === null ? "has been created" : `follows a release channel and runs an older patch than ${version}`;
+      const which = request.settings
+        ? "differs from its project's settings"
+        : version === null
+          ? "has been created"
+          : `follows a release channel and runs an older patch than ${version}`;
       throw new Refusal("conflict", `There is nothing to roll out: no cluster ${which}.`);
     }
     const given = (name: keyof typeof policyBounds): number => request[name] ?? policyBounds[name].otherwise;
@@ -112,7 +131,7 @@ export const startRollout = (db: Database, actor: string, request: RolloutReques
       .returning("id")
       .executeTakeFirst();
     if (!inserted)
-      throw new Refusal("conflict", `Another rollout of ${version ? track : "the release"} is unfinished. Resume or cancel it.`);
+      throw new Refusal("conflict", `Another rollout of ${version ? track : `the ${track}`} is unfinished. Resume or cancel it.`);
 
     // The clusters whose windows open first become the canaries, so that the first waves do not wait for a week.
     const stateOf = windowsAt(Date.now());

@@ -1,4 +1,5 @@
 // The fleet as /api/v1 and the operator's commands show it.
+
 import { sql } from "kysely";
 import { planWaves } from "../../fleet/waves.js";
 import { versionOf } from "../clusters/lifecycle.js";
@@ -6,6 +7,7 @@ import { issuesOf, isUnhealthy } from "../core/health.js";
 import { isPending, type Resource } from "../core/model.js";
 import { memberName, plannerCluster } from "../core/waves.js";
 import type { Database } from "../store/database.js";
+import { settingsTrack } from "./patch.js";
 import { fleetClusters, type RolloutRow } from "./rollouts.js";
 
 const timeOf = (at: Date | null | undefined): string | null => at?.toISOString() ?? null;
@@ -59,7 +61,7 @@ export async function troubledClusters(db: Database, shard?: string) {
 
 export async function rolloutView(
   db: Database,
-  { id, version, status, message, policy, shards, actor, created_at, modified_at }: RolloutRow,
+  { id, version, track, status, message, policy, shards, actor, created_at, modified_at }: RolloutRow,
 ) {
   const joined = db.selectFrom("rollout_clusters as m").innerJoin("resources as r", "r.id", "m.cluster_id");
   const members = await joined.selectAll("m").select(["r.name", "r.project_id"]).where("rollout_id", "=", id).orderBy("position").execute();
@@ -79,6 +81,7 @@ export async function rolloutView(
   return {
     id,
     version,
+    settings: track === settingsTrack,
     status,
     message,
     started_by: actor,

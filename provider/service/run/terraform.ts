@@ -1,8 +1,10 @@
 // Runs a job with Terraform or OpenTofu in a private folder that is deleted afterwards. Nothing on the runner's disk outlives a job.
+
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Environment } from "../../base/environment.js";
 import { changesSince, checkpointFiles } from "../../composite/state/replica.js";
+import { lostVariable } from "../../resources/shared/overrides.js";
 import { terraform } from "../../terraform/runner/terraform.js";
 import type { Job, JobResult } from "../core/reconcile.js";
 import { stateEntries } from "../core/state.js";
@@ -65,6 +67,7 @@ async function runIn(folder: string, backend: Backend, job: Job, context: RunCon
     AWS_SHARED_CREDENTIALS_FILE: empty,
     AWS_EC2_METADATA_DISABLED: "true",
     HONEST_PAAS_NODE: process.execPath,
+    [lostVariable]: job.lost ?? "",
     ...context.credentials,
     ...backend.env,
   };

@@ -35,7 +35,7 @@ export interface FleetTables {
     id: string;
     /** A Kubernetes patch; null applies each runner group's release of honest-paas. */
     version: string | null;
-    /** The minor version, or "release". A track has one unfinished rollout. */
+    /** The minor version, "release" or "settings". A track has one unfinished rollout. */
     track: string;
     status: (typeof rolloutStatuses)[number];
     message: string;

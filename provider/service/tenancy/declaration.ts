@@ -1,4 +1,4 @@
-// The file of `serve apply`: runner groups, organizations, projects and service accounts.
+// The operator's files: that of `serve apply`, with runner groups, organizations, projects and service accounts, and a cluster's patch.
 
 import { Ajv } from "ajv";
 import { mapMembers } from "../../../constructs/spec/normalize.js";
@@ -14,6 +14,7 @@ import { checkComposed, checkText } from "../core/json.js";
 import { objectAt } from "../core/model.js";
 import { type IssuerHost, isLocal, type ProjectSettings, type Quota } from "../core/project.js";
 import { schemaProblem } from "../core/schema-problem.js";
+import type { Patch } from "../core/settings.js";
 import type { AccountSettings } from "./accounts.js";
 import { billing, count, mapOf, object, organizationTenancy, projectTenancy, text } from "./declaration-schema.js";
 import { boundsProblems, projectBounds } from "./declared-bounds.js";
@@ -109,16 +110,33 @@ function settingsProblems(settings: ProjectSettings): readonly string[] {
 }
 
 /** Reads YAML or JSON. `where` names the file in errors. */
-export function parseDeclaration(source: string, where: string): Declaration {
-  const data = unquoted(readSettings(source, where, charactersOf("service"), isText), schema as SchemaNode);
-  const validate = new Ajv({ verbose: true }).compile<Declaration>(schema);
+function readChecked<Data>(source: string, where: string, shape: SchemaNode, isTextField: IsText): Data {
+  const data = unquoted(readSettings(source, where, charactersOf("service"), isTextField), shape);
+  const validate = new Ajv({ verbose: true }).compile<Data>(shape);
   if (!validate(data)) throw new UserError(`${where}: ${(validate.errors ?? []).slice(0, 1).map(schemaProblem).join("")}`);
   try {
     checkText(data);
-    checkComposed(data.organizations, "organizations");
+    checkComposed((data as Declaration).organizations, "organizations");
   } catch (cause) {
     throw cause instanceof Refusal ? new UserError(`${where}: ${cause.message}`) : cause;
   }
+  return data;
+}
+
+const patchSchema = object({ cluster: { type: "object" }, node_groups: mapOf({ type: "object" }, ".") });
+
+/** Its parts are those of a project. */
+const isPatchText: IsText = ([part = "", ...below], value, typed) =>
+  isText(
+    ["organizations", "", "projects", "", ...(part === "node_groups" ? ["node_group", ...below.slice(1)] : [part, ...below])],
+    value,
+    typed,
+  );
+
+export const parsePatch = (source: string, where: string): Patch => readChecked(source, where, patchSchema as SchemaNode, isPatchText);
+
+export function parseDeclaration(source: string, where: string): Declaration {
+  const data = readChecked<Declaration>(source, where, schema as SchemaNode, isText);
   const problems = Object.entries(data.organizations ?? {}).flatMap(([organization, { projects, quota }]) =>
     Object.entries(projects).flatMap(([name, settings]) =>
       [

@@ -1,17 +1,21 @@
 // Several API and runner processes on one PostgreSQL: takeover, a database restart, encryption, backup and migrations.
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { sql } from "kysely";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { localSettings } from "../../../provider/service/core/project.js";
 import { migrateAll, openStore } from "../../../provider/service/server/open-store.js";
 import { openDatabase } from "../../../provider/service/store/database.js";
 import { newKeyLine } from "../../../provider/service/store/key-ring.js";
 import { acquireLease, LeaseLost, underLease } from "../../../provider/service/store/lease.js";
 import { migrate, migrations, requireMigrated } from "../../../provider/service/store/migrate.js";
+import { declare } from "../../../provider/service/tenancy/operator.js";
 import { type Eks, eksClient, newCluster, newGroup, until } from "../../support/service/client.js";
 import { stateCanary } from "../../support/service/fake-run.js";
-import { keptDump, keptKey, keptKeyFile } from "../../support/service/kept.js";
+import { keptDeveloperKey, keptDump, keptFullDump, keptKey, keptKeyFile, keptSecret } from "../../support/service/kept.js";
 import { type Lab, type ServiceProcess, startLab, type TestProject } from "../../support/service/lab.js";
+import { reviewer } from "../../support/service/token-review.js";
 
 const cloudSecret = "canary-in-the-credentials";
 const settingsSecret = "canary-in-the-settings";
@@ -192,6 +196,35 @@ it("migrates the kept dump of the first schema, and finishes the request that it
   expect(lab.cloudCalls("kept")).toEqual(["create honest_node_group.queued"]);
   // That schema's settings were stored in clear.
   expect([readFileSync(keptDump, "utf8"), lab.program("pg_dump", url)].map((dump) => dump.includes('"iaas"'))).toEqual([true, false]);
+});
+
+it("opens the database of 7a25ea31, and withdraws its developer's grants until the operator restores them", async ({ onTestFinished }) => {
+  const url = await restore("released", keptFullDump);
+  const keyFile = join(lab.root, "released-keys");
+  writeFileSync(keyFile, keptKeyFile);
+  const db = openDatabase(url);
+  await migrateAll(db, url).finally(() => db.destroy());
+  const store = await openStore({ url, keyFile });
+  onTestFinished(() => store.close());
+  const earlier = lab.cloudCalls("kept").length;
+  const service = await start("--database-url", url, "--key-file", keyFile);
+  const admin = eksClient(service.url, keptKey);
+  await admin.reaches("ACTIVE", "DescribeNodegroup", { clusterName: "kept", nodegroupName: "queued" });
+  // The addon now also depends on the new group.
+  expect(lab.cloudCalls("kept").slice(earlier)).toEqual(["create honest_node_group.queued", "update honest_addon.velero"]);
+
+  const rolesOf = await reviewer(store, service, "kept");
+  const valuesFor = async (key: typeof keptKey) =>
+    (await eksClient(service.url, key).call("DescribeAddon", { clusterName: "kept", addonName: "velero" })).configurationValues;
+  expect([await rolesOf(keptDeveloperKey), await valuesFor(keptDeveloperKey)]).toEqual([["view"], "(hidden)"]);
+  expect(await valuesFor(keptKey)).toContain(keptSecret);
+  await declare(
+    store.db,
+    store.vault,
+    { organizations: { acme: { projects: { web: { ...localSettings, trusted_developers: true } } } } },
+    {},
+  );
+  await until("the grants are back", async () => (await rolesOf(keptDeveloperKey)).join() === "edit,cluster-admin");
 });
 
 it("does not start on a database that was not migrated", async () => {

@@ -14,3 +14,8 @@ export const keptKey: AccessKey = {
   sessionToken: undefined,
   expiresAt: null,
 };
+
+/** Written by 7a25ea31, with the same scenario and keys. A developer has created the cluster, which has Velero with `keptSecret`. */
+export const keptFullDump = join(import.meta.dirname, "dumps/0004-plans-and-events.sql");
+export const keptSecret = "canary-in-the-kept-addon";
+export const keptDeveloperKey: AccessKey = { ...keptKey, id: "HPAKKEPTDEVELOPER", secret: derived("developer's key of the kept dump") };

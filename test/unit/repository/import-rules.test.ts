@@ -127,6 +127,7 @@ const rules: readonly Rule[] = [
       "provider/clients/pki/",
       "provider/clients/helm/values.ts",
       "provider/resources/composite/immutable.ts",
+      "provider/resources/shared/overrides.ts",
       "provider/clients/kube/",
       "provider/cluster/",
     ],

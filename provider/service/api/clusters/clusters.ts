@@ -121,7 +121,7 @@ export const clusterRoutes = [
     summary: "Delete a cluster",
     access: inProject("change-clusters"),
     query: object({
-      cascade: Type.Optional(Type.Boolean({ default: false, description: "Delete its node groups too, without draining them." })),
+      cascade: Type.Optional(Type.Boolean({ default: false, description: "Delete its node groups too." })),
     }),
     answer: Cluster,
     status: 202,

@@ -6,7 +6,7 @@ import { projectFootprint } from "../../clusters/quota.js";
 import type { Caller } from "../../clusters/scope.js";
 import type { Service } from "../../clusters/service.js";
 import { rehearse } from "../../clusters/transact.js";
-import { validateCluster } from "../../clusters/validate.js";
+import { parsedOrNull, validateCluster } from "../../clusters/validate.js";
 import { quotaNames } from "../../core/project.js";
 import { footprintOf } from "../../core/quota.js";
 import type { Snapshot } from "../../core/reconcile.js";
@@ -15,7 +15,7 @@ import { nullable, object, oneOf } from "../schemas.js";
 import { changedPicture, Picture } from "./picture.js";
 import { ClusterSpec, type Draft } from "./specs.js";
 import { stage } from "./stage.js";
-import { Cost, clusterSpecView, costOf, parsedOrNull, typeNameIn } from "./views.js";
+import { Cost, clusterSpecView, costOf, typeNameIn } from "./views.js";
 
 export const Preview = object(
   {

@@ -10,7 +10,7 @@ import { checkTags, paramsOf, subnetId } from "../../aws/eks/views.js";
 import type { Change } from "../../clusters/change.js";
 import { clusterDefaults, createCluster, resolveVersion, workerVersion } from "../../clusters/lifecycle.js";
 import type { Webhook } from "../../clusters/service.js";
-import { SpecProblems, validateCluster } from "../../clusters/validate.js";
+import { parsedOrNull, SpecProblems, validateCluster } from "../../clusters/validate.js";
 import { withEndpoint } from "../../core/endpoint.js";
 import { invalid, Refusal } from "../../core/errors.js";
 import { merged } from "../../core/json.js";
@@ -18,7 +18,6 @@ import type { Config, Kind, Resource } from "../../core/model.js";
 import { valueAt, withValue } from "../../core/paths.js";
 import { isLocal, type Project } from "../../core/project.js";
 import { type AddonSpec, ClusterSpec, type Draft, fieldsIn, NodeGroupSpec } from "./specs.js";
-import { parsedOrNull } from "./views.js";
 
 /** null removes a field. */
 const withFields = (schema: TSchema, spec: Json, given: Json): Json =>

@@ -4,7 +4,7 @@ import { estimateCost } from "../../../../constructs/iaas/cost/estimate.js";
 import type { ClusterSpec as Parsed } from "../../../../constructs/spec/gen/spec.js";
 import { parse } from "../../../../constructs/spec/parse.js";
 import type { Json } from "../../../base/json.js";
-import { SpecProblems, validateCluster } from "../../clusters/validate.js";
+import { parsedOrNull } from "../../clusters/validate.js";
 import { isDegraded, issuesOf } from "../../core/health.js";
 import { currentConfig, type Resource } from "../../core/model.js";
 import { valueAt, withValue } from "../../core/paths.js";
@@ -54,16 +54,6 @@ export const Cluster = object(
   },
   { title: "Cluster", description: "A spec shows a change once it is applied." },
 );
-
-/** null if this release no longer accepts the spec, which must not hide the cluster. */
-export function parsedOrNull(cluster: Resource, parts: readonly Resource[]): Parsed | null {
-  try {
-    return validateCluster(cluster, parts);
-  } catch (cause) {
-    if (cause instanceof SpecProblems) return null;
-    throw cause;
-  }
-}
 
 /** The project's name for a cloud's instance type. */
 export const typeNameIn =

@@ -38,7 +38,8 @@ const RunnerGroup = object(
 const Rollout = object(
   {
     id: Type.String({ format: "uuid" }),
-    version: nullable(Type.String({ description: "A Kubernetes patch. null: each shard's release of honest-paas is applied." })),
+    version: nullable(Type.String({ description: "A Kubernetes patch. null: the settings, or each shard's release of honest-paas." })),
+    settings: Type.Boolean({ description: "Whether it applies the projects' current settings." }),
     status: oneOf(rolloutStatuses),
     message: text,
     started_by: text,
@@ -136,11 +137,12 @@ export const fleetRoutes = [
   route({
     ...common,
     id: "StartRollout",
-    summary: "Start a rollout of a Kubernetes patch, or of each shard's release",
+    summary: "Start a rollout of a Kubernetes patch, of the projects' settings, or of each shard's release",
     method: "POST",
     path: "/fleet/rollouts",
     body: object({
       version: nullable(Type.String({ maxLength: 40, description: "Such as 1.36.4. null applies each shard's release of honest-paas." })),
+      settings: Type.Optional(Type.Boolean({ description: "With a null version: apply the projects' current settings instead." })),
       shards: Type.Optional(Type.Array(Name, { maxItems: 100, description: "These go first. The others follow by name." })),
       soak_seconds: bounded("soak", "How long each wave is watched before the next."),
       max_parallel: bounded("parallel", "Clusters that are updated at once."),
@@ -148,8 +150,8 @@ export const fleetRoutes = [
     }),
     answer: Rollout,
     status: 201,
-    async handle({ service: { db }, who, body: { version, shards, soak_seconds: soak, max_parallel: parallel, max_failures: failures } }) {
-      return viewOf(db, await startRollout(db, who.actor, { version, shards, soak, parallel, failures }));
+    async handle({ service: { db }, who, body: { soak_seconds: soak, max_parallel: parallel, max_failures: failures, ...goal } }) {
+      return viewOf(db, await startRollout(db, who.actor, { ...goal, soak, parallel, failures }));
     },
   }),
   route({

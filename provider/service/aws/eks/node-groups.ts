@@ -24,6 +24,7 @@ function groupView(cluster: Resource, group: Resource, region: string): Json {
   return {
     nodegroup: {
       ...recorded,
+      overrides: undefined,
       nodegroupName: group.name,
       nodegroupArn: arnOf(region, cluster, group),
       clusterName: cluster.name,

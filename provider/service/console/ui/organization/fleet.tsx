@@ -14,7 +14,7 @@ const toneOfWave = ({ failed, updating, updated, clusters }: Rollout["waves"][nu
 function OneRollout({ of, reload }: { readonly of: Rollout; readonly reload: () => void }) {
   const { id: rollout, version, status, message, started_by: actor, created_at: time, waves, problems } = of;
   const action = useAction();
-  const name = version ? `Kubernetes ${version}` : "Release of honest-paas";
+  const name = version ? `Kubernetes ${version}` : of.settings ? "Projects' settings" : "Release of honest-paas";
   const button = (label: string, work: () => Promise<unknown>) => (
     <button type="button" class="small" onClick={() => action.run(() => work().then(reload))}>
       {label}
