@@ -26,7 +26,7 @@ function boundProblems(root: "cluster" | "node_group", field: string, given: Bou
   if (root === "cluster" && field.startsWith("vpc_config") && field !== endpointField)
     return [`${where}: cannot have a bound. Fix: use ${endpointField}, which covers the whole endpoint`];
   if (given === "locked") return [];
-  if ((given.min ?? given.max) !== undefined && !["integer", "number"].includes(node.type ?? ""))
+  if ((given.min ?? given.max) !== undefined && !["integer", "number"].includes(node.type ?? typeof node.enum?.[0]))
     return [`${where}: is no number, so it has no min or max. Fix: use allowed, or locked`];
   return rangeProblems(`${where}.within`, given.within);
 }
