@@ -2,8 +2,8 @@
 
 import type { Json } from "../../base/json.js";
 import { mayRunCode } from "../core/access.js";
-import { clusterProblems, groupProblems } from "../core/bounds.js";
-import { reachableByRunners } from "../core/endpoint.js";
+import { clusterProblems, groupProblems, type SpecChange } from "../core/bounds.js";
+import { changesEndpoint, reachableByRunners } from "../core/endpoint.js";
 import { Refusal } from "../core/errors.js";
 import type { Kind, Tags } from "../core/model.js";
 import { chooseOffering } from "../core/offerings.js";
@@ -19,7 +19,8 @@ export function operatorSpec(settings: ProjectSettings, kind: Kind, tags: Tags):
 }
 
 /** Returns the spec to store. */
-export function admit(caller: Caller, kind: Kind, before: Json, after: Json): Json {
+export function admit(caller: Caller, kind: Kind, request: SpecChange): Json {
+  const { before, after, isNew } = request;
   const { settings } = caller.project;
   if (kind === "addon" && (before.configuration_values || "") !== (after.configuration_values || "") && !mayRunCode(caller))
     throw new Refusal(
@@ -27,7 +28,7 @@ export function admit(caller: Caller, kind: Kind, before: Json, after: Json): Js
       `${principalArn(caller.principal)} may not change an addon's values, because they can run any image in the cluster. Ask an admin, or ask the operator to set trusted_developers.`,
     );
   const check = { cluster: clusterProblems, "node-group": groupProblems }[kind as string];
-  const problems = check?.(settings, before, after) ?? [];
+  const problems = check?.(settings, request) ?? [];
   if (problems.length > 0) throw new SpecProblems(problems);
-  return kind === "cluster" ? reachableByRunners(settings, after) : after;
+  return kind === "cluster" && (isNew || changesEndpoint(before, after)) ? reachableByRunners(settings, after) : after;
 }

@@ -3,8 +3,8 @@
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { sql, type Updateable } from "kysely";
-import type { Json } from "../../base/json.js";
 import { retagUsage } from "../billing/intervals.js";
+import type { SpecChange } from "../core/bounds.js";
 import { addressOf } from "../core/configuration.js";
 import { Refusal } from "../core/errors.js";
 import { checkComposed } from "../core/json.js";
@@ -92,13 +92,13 @@ export class Change extends Scope {
     );
   }
 
-  private admitted(kind: Kind, before: Json, config: Config): Config {
-    return this.unbounded ? config : { ...config, spec: admit(this, kind, before, config.spec) };
+  private admitted(kind: Kind, config: Config, from: Omit<SpecChange, "after">): Config {
+    return this.unbounded ? config : { ...config, spec: admit(this, kind, { ...from, after: config.spec }) };
   }
 
   private async insert(id: string, clusterId: string, slug: string, wanted: NewResource): Promise<Resource> {
     const { kind, name, tags } = wanted;
-    const config = this.admitted(kind, operatorSpec(this.project.settings, kind, tags), wanted.config);
+    const config = this.admitted(kind, wanted.config, { before: operatorSpec(this.project.settings, kind, tags), isNew: true });
     const runs = addressOf({ kind, name, slug }) !== null;
     if (runs) this.touched.add(clusterId);
     checkComposed(config.spec, "spec", this.project.settings);
@@ -155,7 +155,7 @@ export class Change extends Scope {
   async revise(resource: Resource, wanted: Config, { type, params }: UpdateRequest, force = false): Promise<Update> {
     // The operator must be able to correct an update that is held back.
     if (!this.unbounded || resource.status !== "UPDATING") requireIdle(resource);
-    const config = this.admitted(resource.kind, resource.config.spec, wanted);
+    const config = this.admitted(resource.kind, wanted, { before: resource.config.spec, isNew: false });
     checkComposed(config.spec, "spec", resource.config.spec);
     const same = !force && isDeepStrictEqual(JSON.parse(JSON.stringify(config.spec)), (resource.applied ?? resource.config).spec);
     // A failed update may have changed part of the resource, so asking for the old values needs a run too.

@@ -16,7 +16,7 @@ function redacted(value: unknown): unknown {
 
 export const withoutSecrets = (one: Resource): Resource => ({ ...one, config: { ...one.config, spec: redacted(one.config.spec) as Json } });
 
-const mayHoldSecret = /pass(word|phrase)|secret|token|credential|(access|private|api)[_-]?key|\/\/[^/@\s]+@/i;
+const mayHoldSecret = /pass|secret|token|credential|key|auth|\/\/[^/@\s]+@/i;
 /** Both APIs' spellings, also as the name of an update's parameter. */
 const valuesField = /^configuration_?values$/i;
 

@@ -1,4 +1,4 @@
-// Holds a tenant's change to the operator's bounds. Only fields that change are checked, so a new bound blocks no other request.
+// Holds a tenant's change to the operator's bounds. An update is checked only in the fields that it changes, so a new bound blocks no other.
 import { isDeepStrictEqual } from "node:util";
 import { contains, parseCidr } from "../../../constructs/spec/cidr.js";
 import type { Problem } from "../../../constructs/spec/problem.js";
@@ -45,10 +45,19 @@ function problemsOf(field: string, bound: Bound, before: unknown, got: unknown):
   return [{ code: "operator.bound", path: field.split("."), message, got, allowed }];
 }
 
-function fieldProblems(root: Bounded, bounds: Bounds, before: Json, after: Json): readonly Problem[] {
+export interface SpecChange {
+  /** The resource's spec, or for a new one the operator's. */
+  readonly before: Json;
+  readonly after: Json;
+  readonly isNew: boolean;
+}
+
+function fieldProblems(root: Bounded, bounds: Bounds, { before, after, isNew }: SpecChange): readonly Problem[] {
   return Object.entries(bounds).flatMap(([field, bound]) => {
     const valueIn = (spec: Json): unknown => valueAt(spec, field.split(".")) ?? fieldAt(root, field)?.default;
-    return isSame(valueIn(before), valueIn(after)) ? [] : problemsOf(field, bound, valueIn(before), valueIn(after));
+    // A default can be outside the bounds too.
+    const always = isNew && bound !== "locked" && valueIn(after) !== undefined;
+    return always || !isSame(valueIn(before), valueIn(after)) ? problemsOf(field, bound, valueIn(before), valueIn(after)) : [];
   });
 }
 
@@ -62,21 +71,23 @@ const outOfReach: Problem = {
 const isSameSet = (a: readonly string[], b: readonly string[]): boolean => isDeepStrictEqual(new Set(a), new Set(b));
 
 /** Without a bound of its own, an endpoint may be no more open than the project's. */
-function endpointProblems(settings: ProjectSettings, was: readonly string[], asked: readonly string[]): readonly Problem[] {
-  if (isSameSet(withRunners(settings, asked), withRunners(settings, was))) return [];
+function endpointProblems(settings: ProjectSettings, { before, after, isNew }: SpecChange): readonly Problem[] {
+  const was = endpointOf(before);
+  const asked = endpointOf(after);
   const bound = settings.bounds?.cluster?.[endpointField] ?? { within: defaultEndpoint(settings) };
+  const changes = !isSameSet(withRunners(settings, asked), withRunners(settings, was));
   // /api/v1 shows the runners' ranges, so a client may send them back.
   const own = asked.filter((range) => !runnerRanges(settings).includes(range));
-  return [...problemsOf(endpointField, bound, was, own), ...(asked.length === 0 && !reachesPrivately(settings) ? [outOfReach] : [])];
+  return [
+    ...(changes || (isNew && bound !== "locked") ? problemsOf(endpointField, bound, was, own) : []),
+    ...(changes && asked.length === 0 && !reachesPrivately(settings) ? [outOfReach] : []),
+  ];
 }
 
-/** `before`: the cluster's spec, or for a new cluster the operator's. */
-export function clusterProblems(settings: ProjectSettings, before: Json, after: Json): readonly Problem[] {
+export function clusterProblems(settings: ProjectSettings, request: SpecChange): readonly Problem[] {
   const { [endpointField]: _endpoint, ...others } = settings.bounds?.cluster ?? {};
-  const ofEndpoint = isLocal(after) ? [] : endpointProblems(settings, endpointOf(before), endpointOf(after));
-  return [...fieldProblems("cluster", others, before, after), ...ofEndpoint];
+  return [...fieldProblems("cluster", others, request), ...(isLocal(request.after) ? [] : endpointProblems(settings, request))];
 }
 
-/** `before`: the group's spec, or for a new group the operator's. */
-export const groupProblems = ({ bounds }: ProjectSettings, before: Json, after: Json): readonly Problem[] =>
-  fieldProblems("node_group", bounds?.node_group ?? {}, before, after);
+export const groupProblems = ({ bounds }: ProjectSettings, request: SpecChange): readonly Problem[] =>
+  fieldProblems("node_group", bounds?.node_group ?? {}, request);

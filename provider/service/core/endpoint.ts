@@ -13,6 +13,8 @@ export function endpointOf(spec: Json): readonly string[] {
   return String(open) === "false" ? [] : [cidrs].flat().map(String);
 }
 
+export const changesEndpoint = (before: Json, after: Json): boolean => String(endpointOf(before)) !== String(endpointOf(after));
+
 export const withEndpoint = (spec: Json, ranges: readonly string[]): Json =>
   merged(spec, { vpc_config: { endpoint_public_access: ranges.length > 0, public_access_cidrs: ranges } });
 

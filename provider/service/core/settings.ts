@@ -4,7 +4,7 @@ import { endpointField } from "./bounds.js";
 import { reachableByRunners } from "./endpoint.js";
 import { merged } from "./json.js";
 import type { Config, Resource } from "./model.js";
-import { withValue } from "./paths.js";
+import { valueAt, withValue } from "./paths.js";
 import type { Bounds, ProjectSettings } from "./project.js";
 
 type Path = readonly string[];
@@ -54,27 +54,51 @@ const placed = [
 /** The fields that the operator has set for this resource alone. */
 const overridesOf = ({ recorded }: Config): readonly Path[] => (recorded.overrides as readonly Path[] | undefined) ?? [];
 
-/** The endpoint has two fields, and one bound for both. */
-const unlocked = (fields: readonly string[], bounds: Bounds = {}): readonly string[] =>
-  fields.filter((field) => bounds[field] !== "locked" || field === endpointField);
+const pathsOf = (fields: readonly string[]): readonly Path[] => fields.map((field) => field.split("."));
 
-function overlay(config: Config, base: Json, kept: readonly string[]): Json {
-  const paths = [...kept.map((field) => field.split(".")), ...overridesOf(config)];
-  return merged(
-    config.spec,
-    paths.reduce<Json>((rest, path) => withValue(rest, path, undefined), base),
-  );
+const without = (spec: Json, paths: readonly Path[]): Json => paths.reduce<Json>((rest, path) => withValue(rest, path, undefined), spec);
+
+/** `spec` with the values that `from` has at these paths. */
+const withValuesOf = (spec: Json, from: Json, paths: readonly Path[]): Json =>
+  paths.reduce<Json>((next, path) => withValue(next, path, valueAt(from, path) ?? valueAt(next, path)), spec);
+
+/** A locked endpoint stays as it is, because closing it would cut off its clients. */
+function overlay(config: Config, base: Json, ofTenant: readonly string[], bounds: Bounds = {}): Json {
+  const locked = Object.keys(bounds).filter((field) => bounds[field] === "locked" && field !== endpointField);
+  const given = withValuesOf(without(base, pathsOf(ofTenant)), base, pathsOf(locked));
+  return merged(config.spec, without(given, [...pathsOf(placed), ...overridesOf(config)]));
 }
 
 /** The spec of a cluster or a node group with the project's settings. What the project no longer sets stays. */
 export function withProjectSettings(settings: ProjectSettings, { kind, config }: Resource): Json {
   const { bounds = {}, offerings = {} } = settings;
-  if (kind !== "cluster") return overlay(config, settings.node_group ?? {}, unlocked(tenantFields.node_group, bounds.node_group));
+  if (kind !== "cluster") return overlay(config, settings.node_group ?? {}, tenantFields.node_group, bounds.node_group);
   const { offering } = config.recorded;
   // The project's own settings may be for another kind of cluster.
   if (typeof offering === "string" && !Object.hasOwn(offerings, offering)) return config.spec;
   const base = { ...settings.cluster, ...(typeof offering === "string" ? offerings[offering]?.cluster : {}) };
-  return reachableByRunners(settings, overlay(config, base, [...unlocked(tenantFields.cluster, bounds.cluster), ...placed]));
+  const spec = overlay(config, base, tenantFields.cluster, bounds.cluster);
+  // The project's whole allow-list, which is the default, would undo a tenant's narrower one.
+  return settings.runners?.cidrs ? reachableByRunners(settings, spec) : spec;
+}
+
+/** The provider refuses to take these back once some machines may have them. */
+const forwardOnly = pathsOf([
+  "restore",
+  "certificates.rotation",
+  "certificates.service_account_rotation",
+  "encryption_config",
+  "control_plane.etcd_volume.size_gib",
+]);
+
+/** What counts as applied after `tried` has failed halfway. */
+export function afterPartialRun(applied: Config, tried: Config): Config {
+  const isForward = (path: Path): boolean => forwardOnly.some((head) => startsWith(path, head));
+  const overrides = [...overridesOf(applied).filter((path) => !isForward(path)), ...overridesOf(tried).filter(isForward)];
+  return {
+    spec: withValuesOf(applied.spec, tried.spec, forwardOnly),
+    recorded: { ...applied.recorded, ...(overrides.length > 0 ? { overrides } : {}) },
+  };
 }
 
 export interface Patch {

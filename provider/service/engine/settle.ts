@@ -3,27 +3,16 @@
 
 import { sql } from "kysely";
 import type { Config, Resource, Status } from "../core/model.js";
-import { valueAt, withValue } from "../core/paths.js";
 import type { Verdict } from "../core/reconcile.js";
+import { afterPartialRun } from "../core/settings.js";
 import type { Database } from "../store/database.js";
 
 type Final = Exclude<Verdict, { kind: "waiting" }>;
 
-/** The provider refuses to take these back once some machines may have them. */
-const forwardOnly = [
-  "version",
-  "restore",
-  "certificates.rotation",
-  "certificates.service_account_rotation",
-  "encryption_config",
-  "control_plane.etcd_volume.size_gib",
-].map((field) => field.split("."));
-
-/** A failed change is withdrawn, as far as it can be. */
+/** A failed change is withdrawn. A version that some machines may already run stays, because Kubernetes cannot be downgraded. */
 function afterFailure({ config, applied }: Resource, partly: boolean): Config {
   if (applied === null) return config;
-  const kept = partly ? forwardOnly.filter((path) => valueAt(config.spec, path) !== undefined) : [];
-  return { ...applied, spec: kept.reduce((spec, path) => withValue(spec, path, valueAt(config.spec, path)), applied.spec) };
+  return partly && config.spec.version !== undefined ? { ...applied, spec: { ...applied.spec, version: config.spec.version } } : applied;
 }
 
 function statusAfter({ status, applied }: Resource, verdict: Final): Status {
@@ -63,15 +52,18 @@ export async function settle(tx: Database, seen: Resource, verdict: Final): Prom
   const ownResource = seen.kind === "node-group" || seen.kind === "addon";
   // Values that only the API reads may have changed meanwhile, without a new generation.
   const applied = now.generation === seen.generation ? now.config : seen.config;
+  const kept = !done && verdict.partly && now.applied ? afterPartialRun(now.applied, seen.config) : now.applied;
   await row
     .set({
       // A cluster that failed to create gets no further run until it is deleted.
       settled_generation: status === "CREATE_FAILED" && !superseded ? now.generation : seen.generation,
       issues,
       modified_at: sql<Date>`now()`,
-      ...(done ? { applied: JSON.stringify(applied), outputs: JSON.stringify(verdict.outputs) } : {}),
+      ...(done
+        ? { applied: JSON.stringify(applied), outputs: JSON.stringify(verdict.outputs) }
+        : { applied: kept && JSON.stringify(kept) }),
       ...(superseded ? {} : { status, excluded: !done && ownResource }),
-      ...(superseded || done ? {} : { config: JSON.stringify(afterFailure(now, verdict.partly)) }),
+      ...(superseded || done ? {} : { config: JSON.stringify(afterFailure({ ...now, applied: kept }, verdict.partly)) }),
     })
     .execute();
 }

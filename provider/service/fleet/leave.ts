@@ -27,8 +27,8 @@ const hostedReason = "its control plane is hosted, so its state gives access to 
 
 /** Why the caller cannot have the state; null if it can. */
 function stateWithheld({ project, unbounded }: Change, cluster: Resource): string | null {
-  // The operator has the database and its keys anyway, and a detached cluster's owner may have lost the answer.
-  if (unbounded || isDetached(cluster)) return null;
+  // The operator has the database and its keys anyway.
+  if (unbounded) return null;
   if (isHosted(cluster)) return hostedReason;
   return project.settings.export_state ? null : "the operator does not allow the export of this project's states";
 }

@@ -5,7 +5,7 @@ import { fixedChanges } from "../../resources/composite/immutable.js";
 import type { Change } from "../clusters/change.js";
 import { refuseIfDetached } from "../clusters/detached.js";
 import { parsedOrNull, SpecProblems, validateCluster } from "../clusters/validate.js";
-import { endpointOf, recordedEndpoint } from "../core/endpoint.js";
+import { changesEndpoint, endpointOf, reachableByRunners, recordedEndpoint } from "../core/endpoint.js";
 import { invalid, Refusal } from "../core/errors.js";
 import { merged } from "../core/json.js";
 import { withMachines } from "../core/maintenance.js";
@@ -111,22 +111,20 @@ const unpatchable = [
   "control_plane.hosted.shard",
 ];
 
-function clusterRevision(resource: Resource, patch: Json): Revision {
+function clusterRevision(settings: ProjectSettings, resource: Resource, patch: Json): Revision {
   const { spec, recorded } = withPatch(resource.config, patch);
   const changes = (field: string): boolean =>
     !isDeepStrictEqual(valueAt(spec, field.split(".")), valueAt(resource.config.spec, field.split(".")));
   const refused = unpatchable.find(changes);
   if (refused) throw invalid(`cluster.${refused}`, "cannot be changed through the service. Remove it.");
-  const isSame = isDeepStrictEqual(endpointOf(spec), endpointOf(resource.config.spec));
-  return {
-    resource,
-    config: { spec, recorded: isSame ? recorded : merged(recorded, { resourcesVpcConfig: recordedEndpoint(endpointOf(spec)) }) },
-  };
+  if (!changesEndpoint(resource.config.spec, spec)) return { resource, config: { spec, recorded } };
+  const described = merged(recorded, { resourcesVpcConfig: recordedEndpoint(endpointOf(spec)) });
+  return { resource, config: { spec: reachableByRunners(settings, spec), recorded: described } };
 }
 
 export const configureCluster = (db: Database, actor: string, path: string, patch: Patch): Promise<Started> =>
   operate(db, actor, path, "ConfigureCluster", async (change, snapshot) => {
-    const revisions = patch.cluster ? [clusterRevision(snapshot.cluster, patch.cluster)] : [];
+    const revisions = patch.cluster ? [clusterRevision(change.project.settings, snapshot.cluster, patch.cluster)] : [];
     for (const [name, given] of Object.entries(patch.node_groups ?? {})) {
       const resource = await change.part(snapshot.cluster, "node-group", name);
       revisions.push({ resource, config: withPatch(resource.config, given) });

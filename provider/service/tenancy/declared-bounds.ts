@@ -19,13 +19,18 @@ export const projectBounds = {
 const rangeProblems = (where: string, given: readonly string[] = []): readonly string[] =>
   given.filter((one) => !parseCidr(one)).map((one) => `${where}: got ${JSON.stringify(one)}. Allowed: IPv4 ranges, such as 192.0.2.0/24`);
 
+/** The APIs have defaults of their own for these. */
+const alwaysSet = /^(version|zones|scaling_config|update_config)\b/;
+
 function boundProblems(root: "cluster" | "node_group", field: string, given: Bound): readonly string[] {
   const where = `bounds.${root}.${field}`;
   const node = fieldAt(root, field);
   if (!node) return [`${where}: is no field of honest_${root}. Fix: give a path such as backup.keep or scaling_config.max_size`];
   if (root === "cluster" && field.startsWith("vpc_config") && field !== endpointField)
     return [`${where}: cannot have a bound. Fix: use ${endpointField}, which covers the whole endpoint`];
-  if (given === "locked") return [];
+  if (field === "deletion_protection") return [`${where}: cannot have a bound, because it is the tenant's own. Fix: remove it`];
+  if (given === "locked")
+    return alwaysSet.test(field) ? [`${where}: cannot be locked, because every request sets it. Fix: use min, max or allowed`] : [];
   if ((given.min ?? given.max) !== undefined && !["integer", "number"].includes(node.type ?? typeof node.enum?.[0]))
     return [`${where}: is no number, so it has no min or max. Fix: use allowed, or locked`];
   return rangeProblems(`${where}.within`, given.within);

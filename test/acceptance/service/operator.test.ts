@@ -80,7 +80,7 @@ describe.concurrent("one cluster", () => {
     expect([history.includes("RefreshCluster"), history.includes("canary")]).toEqual([true, false]);
 
     await lab.operator("PATCH", at, { node_groups: { web: { image: imageOf(7) } } });
-    await lab.tenant("refreshed", { ...settingsWith(3), bounds: { cluster: { "backup.keep": "locked" } } });
+    await lab.tenant("refreshed", { ...settingsWith(3), bounds: { cluster: { backup: "locked" } } });
     await lab.operator("POST", `${at}/refresh`);
     await settled();
     expect([imagesOf("refreshed"), /keep = (\d)/.exec(lab.configuration("refreshed"))?.[1]]).toEqual([["3", "7"], "3"]);
@@ -97,6 +97,17 @@ describe.concurrent("one cluster", () => {
     const { at, eks } = await running(name);
     await expect(lab.operator("PATCH", at, patch)).rejects.toThrow(message);
     expect((await eks.call("ListUpdates", { name })).updateIds).toEqual([]);
+  });
+
+  it("keeps the runners in an allow-list that the operator sets, and describes it", async () => {
+    const { at, eks, settled } = await running("closed");
+    await lab.tenant("closed", { ...settingsWith(1), runners: { cidrs: ["192.0.2.7/32"] } });
+    await lab.operator("PATCH", at, { cluster: { vpc_config: { public_access_cidrs: ["203.0.113.0/24"] } } });
+    await settled();
+    expect(lab.configuration("closed")).toMatch(/203\.0\.113\.0\/24",\s+"192\.0\.2\.7\/32/);
+    expect((await eks.call("DescribeCluster", { name: "closed" })).resourcesVpcConfig).toMatchObject({
+      publicAccessCidrs: ["203.0.113.0/24"],
+    });
   });
 
   it("is corrected while an update is held back", async () => {

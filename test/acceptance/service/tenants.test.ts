@@ -76,6 +76,25 @@ describe.concurrent("the operator's settings", () => {
     expect((await reached.developer.eks.call("UpdateClusterConfig", close)).status).toBe("InProgress");
   });
 
+  it("refuse a create whose defaults are outside the bounds", async () => {
+    const cluster = { "control_plane.replicas": { min: 3 }, "vpc_config.public_access_cidrs": { within: ["203.0.113.0/24"] } };
+    const { message } = await (await tenant("defaulting", { bounds: { cluster } })).developer.eks.attempt(
+      "CreateCluster",
+      newCluster("plain"),
+    );
+    expect(message).toMatch(/^controlPlane.replicas: is outside.*\nresourcesVpcConfig.publicAccessCidrs: is outside/);
+  });
+
+  it("leave an allow-list alone in a request for another field", async () => {
+    const settings = withNetwork({ public_access_cidrs: ["198.51.100.0/24"] });
+    const resourcesVpcConfig = { publicAccessCidrs: ["198.51.100.7/32"] };
+    await (await tenant("narrow", { ...settings, runners: { cidrs: [] } })).developer.eks.cluster("narrow", { resourcesVpcConfig });
+    const { v1 } = (await tenant("narrow", settings)).developer;
+    await v1.call(`PATCH ${clusters}/narrow`, { spec: { backup: { keep: 3 } } });
+    await v1.reaches("ACTIVE", `${clusters}/narrow`);
+    expect(rangesOf("narrow")).toEqual(["198.51.100.7/32"]);
+  });
+
   it("lock and bound fields in both APIs and in the form, but not the fields that a request leaves alone", async () => {
     const control_plane = { ...inCloud.cluster.control_plane, replicas: 3 };
     const cluster = { ...inCloud.cluster, control_plane, enabled_cluster_log_types: ["audit"], backup: { schedule: "1h" } };
@@ -112,6 +131,8 @@ describe.concurrent("the operator's settings", () => {
     [{ bounds: { cluster: { "backup.kept": "locked" } } }, "bounds.cluster.backup.kept: is no field of honest_cluster"],
     [{ bounds: { cluster: { "backup.schedule": { min: 1 } } } }, "is no number"],
     [{ bounds: { cluster: { "backup.keep": "fixed" } } }, "locked"],
+    [{ bounds: { cluster: { deletion_protection: "locked" } } }, "cannot have a bound"],
+    [{ bounds: { node_group: { "scaling_config.max_size": "locked" } } }, "cannot be locked"],
     [{ runners: { cidrs: ["office"] } }, 'runners.cidrs: got "office"'],
   ])("cannot be %j", async (settings, message) => {
     await expect(tenant("mistaken", settings as Partial<ProjectDeclaration>)).rejects.toThrow(message);
