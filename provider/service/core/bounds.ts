@@ -1,9 +1,8 @@
 // Holds a tenant's change to the operator's bounds. An update is checked only in the fields that it changes, so a new bound blocks no other.
-import { isDeepStrictEqual } from "node:util";
 import { contains, parseCidr } from "../../../constructs/spec/cidr.js";
 import type { Problem } from "../../../constructs/spec/problem.js";
 import { clusterSchema, follow, memberOf, type SchemaNode } from "../../../constructs/spec/schema.js";
-import type { Json } from "../../base/json.js";
+import { isRecord, type Json } from "../../base/json.js";
 import { defaultEndpoint, endpointOf, reachesPrivately, runnerRanges, withRunners } from "./endpoint.js";
 import { valueAt } from "./paths.js";
 import { type Bound, type Bounds, isLocal, type ProjectSettings } from "./project.js";
@@ -17,8 +16,11 @@ export const fieldAt = (root: Bounded, field: string): SchemaNode | undefined =>
   field.split(".").reduce<SchemaNode | undefined>((at, key) => at && memberOf(at, key), roots[root]);
 
 /** The operator's file may have a number or a boolean in quotes. */
-const isSame = (a: unknown, b: unknown): boolean =>
-  typeof a === "object" || typeof b === "object" ? isDeepStrictEqual(a, b) : String(a) === String(b);
+function isSame(a: unknown, b: unknown): boolean {
+  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, n) => isSame(item, b[n]));
+  if (isRecord(a) && isRecord(b)) return Object.keys({ ...a, ...b }).every((key) => isSame(a[key], b[key]));
+  return typeof a !== "object" && typeof b !== "object" ? String(a) === String(b) : a === b;
+}
 
 function liesIn(range: unknown, wholes: readonly string[]): boolean {
   const part = parseCidr(String(range));
@@ -68,7 +70,8 @@ const outOfReach: Problem = {
   fix: "restrict the ranges instead, or ask the operator to set runners.private_access",
 };
 
-const isSameSet = (a: readonly string[], b: readonly string[]): boolean => isDeepStrictEqual(new Set(a), new Set(b));
+const isSameSet = (a: readonly string[], b: readonly string[]): boolean =>
+  a.every((one) => b.includes(one)) && b.every((one) => a.includes(one));
 
 /** Without a bound of its own, an endpoint may be no more open than the project's. */
 function endpointProblems(settings: ProjectSettings, { before, after, isNew }: SpecChange): readonly Problem[] {

@@ -121,9 +121,10 @@ export async function declare(
         ids.set(path, id);
     } catch (cause) {
       if (!(cause instanceof Refusal || cause instanceof UserError)) throw cause;
-      failures.push(`Organization ${name} was not changed: ${cause.message}`);
+      failures.push(cause instanceof Refusal ? `Organization ${name}: ${cause.message}` : cause.message);
     }
-  if (failures.length > 0) throw new UserError([...failures, "The rest of the file was applied."].join("\n"));
+  if (failures.length > 0)
+    throw new UserError([...failures, "These organizations were not changed. The rest of the file was applied."].join("\n"));
   return ids;
 }
 

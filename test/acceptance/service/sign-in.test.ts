@@ -85,7 +85,7 @@ beforeAll(async () => {
   const tls = await selfSigned("127.0.0.1");
   odd = await oddHost(tls);
   forbidden = await oddHost(tls);
-  web = await lab.project("acme/web");
+  web = await lab.project("acme/web", { trusted_developers: true });
   await lab.project("acme/shop");
   await lab.project("rival/web");
   const hostOf = ({ url, ca }: Issuer) => ({ origin: url, ca });

@@ -368,9 +368,7 @@ describe.concurrent("serve apply", () => {
     });
     await declare(lab.db, lab.vault, { organizations: { conflicting: withIssuer("https://sso.invalid/a") } }, {});
     const organizations = { conflicting: withIssuer("https://sso.invalid/b"), following: { projects: { unharmed: project } } };
-    await expect(declare(lab.db, lab.vault, { organizations }, {})).rejects.toThrow(
-      "Organization conflicting was not changed: The issuer staff",
-    );
+    await expect(declare(lab.db, lab.vault, { organizations }, {})).rejects.toThrow("Organization conflicting: The issuer staff");
     expect(await lab.db.selectFrom("projects").select("id").where("name", "=", "unharmed").execute()).toHaveLength(1);
   });
 });
