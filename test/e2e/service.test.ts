@@ -80,7 +80,7 @@ it("creates a cluster, a node group and an addon that kubectl sees", async () =>
 });
 
 it("gives a viewer's token the role view", async () => {
-  const project = { cluster: { iaas: { local: {} } }, zones: ["a"], service_accounts: { guest: { role: "viewer" } } };
+  const project = { cluster: { iaas: { local: {} } }, zones: ["a"], export_state: true, service_accounts: { guest: { role: "viewer" } } };
   writeFileSync(join(folder, "projects.json"), JSON.stringify({ organizations: { default: { projects: { local: project } } } }));
   await output("node_modules/.bin/honest-paas serve apply --file projects.json --data-dir data");
   const token = await output(
