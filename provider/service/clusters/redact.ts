@@ -24,7 +24,7 @@ const valuesField = /^configuration_?values$/i;
 export const shownTo = (reader: Member, field: string, text: string): string =>
   !mayRunCode(reader) && valuesField.test(field) && mayHoldSecret.test(text) ? "(hidden)" : text;
 
-/** The JSON of an answer. Every answer of both APIs passes here, so that no view can forget to hide the values. */
+/** The JSON of an answer. Both APIs pass every JSON answer about a project here, so that no view forgets to hide the values. */
 export function answerFor(reader: Member, answer: unknown): string {
   if (mayRunCode(reader)) return JSON.stringify(answer);
   return JSON.stringify(answer, function (this: Json, key: string, value: unknown) {
